@@ -134,8 +134,8 @@ class Action:
         if "verb" in self.row.custom:
             return block(f"extension {self.command}{': TextCommand' * bool(text)} {{", body)
         body += [line for a in self.arguments if a is not text for line in a.declaration()]
-        body += ["@OptionGroup var attached: FileOptions", "var files: [String] { attached.paths }"] * self.row.files
-        body += ["@OptionGroup var copies: CopyOptions"] * self.row.copies + ["@OptionGroup var target: VerbOptions"]
+        body += ["@OptionGroup var attached: AttachmentOptions", "var files: [String] { attached.paths }"] * self.row.files
+        body += ["@OptionGroup var copies: CcOptions"] * self.row.copies + ["@OptionGroup var target: VerbOptions"]
         body += ["@OptionGroup var text: TextOptions<Self>"] * bool(text)
         if len(texts := ["text.given" if a is text else a.name for a in self.arguments if a.is_text]) > 1:
             body += [f"func validate() throws {{ try Texts.checkStandardInput({', '.join(texts)}) }}"]

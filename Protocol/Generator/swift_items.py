@@ -55,7 +55,7 @@ def protocols():
 
 def tables():
     """Gives each kind its table in the state, and maps between rows, subjects and types."""
-    subjects = {name: value.number for name, value, _ in TYPES[".casecluster.node.DirectoryChange.Subject"].values}
+    subjects = {name: value.number for name, value, _ in TYPES[".casecluster.node.AuditEvent.Subject"].values}
     if lacking := [row.described.name for row in ROWS if subjects.get(row.name) != row.number]:
         sys.exit(f"system_state.proto: the enumeration `Subject` needs a value with the name and number of the row {lacking[0]}")
     yield ["/// One table for each kind of ``DirectoryItem``.",
@@ -68,7 +68,7 @@ def tables():
     items = switch("self", [f"case .{row.name}(let item): item" for row in ROWS] + ["default: nil"])
     yield block("extension SystemRecord {", ["/// The item that this row holds. Nil for other rows.", *block("package var item: (any DirectoryItem)? {", items)])
     types = switch("self", [f"case .{row.name}: {row.type}.self" for row in ROWS] + ["default: nil"])
-    yield block(f"extension {TYPES['.casecluster.node.DirectoryChange.Subject'].swift} {{", [
+    yield block(f"extension {TYPES['.casecluster.node.AuditEvent.Subject'].swift} {{", [
         "/// The subject's kind of item. Nil for other subjects.", *block("package var itemType: (any DirectoryItem.Type)? {", types)])
 
 

@@ -9,6 +9,11 @@ def camel(name):
     return first + "".join(word.upper() if word in ("id", "ai", "url") else word.capitalize() for word in rest)
 
 
+def declared(name):
+    """A property whose name is a keyword of Swift needs backticks where it is declared."""
+    return f"`{name}`" if name in ("case", "default", "internal", "public") else name
+
+
 def block(head, lines, end="}"):
     return [head, *("    " + line if line else "" for line in lines), end]
 

@@ -12,23 +12,10 @@ import textwrap
 from google.protobuf import descriptor_pb2
 
 from protos import FILES, ROOT, comments, module_of, option
-from swift_text import block, camel, generated, listed, source, spaced, switch, write
+from swift_text import block, camel, declared, generated, listed, source, spaced, switch, write
 
 # The modules whose messages are stored together with the clients' types that they hold. Those types are read as strictly.
 STORING_MODULES = ["CaseModel", "CaseDirectory", "CaseCoordinator"]
-# The clients' types whose Swift name differs from the protocol's, because that is taken or is not the glossary's word.
-SWIFT_NAMES = {
-    "Channel": "CaseChannel", "ClockStep": "ClockJump", "Delivery": "PendingDelivery", "Entry": "CaseEntry",
-    "FigurePart": "StatisticsDimension", "Figures": "Statistics", "HelpCall": "SupervisorAlert",
-}
-# The same for the nodes' types and fields.
-NODE_NAMES = {
-    "CaseFigures": "CaseStatistics", "DispatchPlace": "DispatchCursor", "FigureGroup": "StatisticsGroup", "FigureQuery": "StatisticsQuery",
-    "FigureRow": "StatisticsRow", "HelpCall": "SupervisorAlertRecord", "Room": "Capacity",
-    "Letter": "OutboundMessage", "ReadLetter": "ReadOutboundMessage", "Silence": "NoReplyWait", "SilenceRule": "NoReplyRule",
-    "AssignmentFacts.room": "capacity", "CaseRecord.help_calls": "alerts", "CaseRecord.silence": "noReply",
-    "QueueMove.silence": "noReply", "QueueService.silence": "noReply",
-}
 PB = descriptor_pb2.FieldDescriptorProto
 SCALARS = {
     PB.TYPE_BOOL: ("Bool", "false"), PB.TYPE_STRING: ("String", '""'), PB.TYPE_BYTES: ("[UInt8]", "[]"),
@@ -42,8 +29,8 @@ TYPES = {}  # By their full names.
 
 
 class Field:
-    def __init__(self, described, doc, name):
-        self.described, self.doc, self.number, self.name = described, doc, described.number, name or camel(described.name)
+    def __init__(self, described, doc):
+        self.described, self.doc, self.number, self.name = described, doc, described.number, camel(described.name)
         self.shape = "repeated" if described.label == PB.LABEL_REPEATED else "optional" if described.proto3_optional else "plain"
         self.wrapper, self.since = option(described, "swift"), option(described, "since")
         self.is_member = described.HasField("oneof_index") and not described.proto3_optional
@@ -137,12 +124,7 @@ class Type:
     def name(self):
         """A type of the nodes gets the suffix `Record` if a type of the clients has its name."""
         name = self.described.name
-        if self.parent:
-            return name
-        if self.is_clients:
-            return SWIFT_NAMES.get(name, name)
-        twin = TYPES.get(f".casecluster.v1.{name}")
-        return NODE_NAMES.get(name) or name + "Record" * bool(twin and twin.name == name)
+        return name + "Record" * (not self.parent and not self.is_clients and f".casecluster.v1.{name}" in TYPES)
 
     @property
     def swift(self):
@@ -179,8 +161,7 @@ class Message(Type):
 
     def __init__(self, described, file, parent, path, docs):
         super().__init__(described, file, parent, path, docs)
-        names = {} if self.is_clients else NODE_NAMES
-        self.fields = [Field(field, docs(path + (2, i)), names.get(f"{described.name}.{field.name}")) for i, field in enumerate(described.field)]
+        self.fields = [Field(field, docs(path + (2, i))) for i, field in enumerate(described.field)]
         self.ascending = sorted(self.fields, key=lambda field: field.number)
         self.nested = [Enumeration(e, file, self, path + (4, i), docs) for i, e in enumerate(described.enum_type)]
         self.nested += [message(m, file, self, path + (3, i), docs) for i, m in enumerate(described.nested_type)]
@@ -214,7 +195,7 @@ class Message(Type):
     def boxed(self):
         """Members that forward to a struct in a `Box`, which is copied on write."""
         access, parameters = self.access, self.parameters()
-        accessors = [line for level, name, type, doc in self.properties() for line in [*doc, *block(f"{level} var {name}: {type} {{", [
+        accessors = [line for level, name, type, doc in self.properties() for line in [*doc, *block(f"{level} var {declared(name)}: {type} {{", [
             f"get {{ box.value.{name} }}", f"_modify {{ Box.makeUnique(&box); yield &box.value.{name} }}"])]]
         values = ", ".join(f.label + f.name for f in parameters)
         return [
@@ -253,7 +234,7 @@ class Message(Type):
         return head[:-1] + block(head[-1], body)
 
     def members(self, access):
-        stored = [line for f in self.fields for line in [*f.doc * (not self.is_boxed), f"{access} var {f.name}: {f.type}"]]
+        stored = [line for f in self.fields for line in [*f.doc * (not self.is_boxed), f"{access} var {declared(f.name)}: {f.type}"]]
         return [stored, self.initializer(access, [f"self.{f.name} = {f.name}" for f in self.fields])]
 
     def client_fields(self):
@@ -333,7 +314,7 @@ class CallMessage(Message):
         stored = [f"{access} var {self.choice_name}: {self.choice_type}?"] if self.choice else []
         for f in (f for f in self.fields if not f.is_member):
             zero = {"optional": "", "repeated": " = []"}.get(f.shape, " = " + (".init()" if f.target else "" if f.described.type_name else f.scalar[1]))
-            stored += [*f.doc * (not self.is_boxed), f"{f.access(access)} var {f.name}: {f.type}{zero}"]
+            stored += [*f.doc * (not self.is_boxed), f"{f.access(access)} var {declared(f.name)}: {f.type}{zero}"]
         return [stored, [f"{access} init() {{}}"]]
 
     def writing(self):

@@ -3,7 +3,7 @@ extension Author {
     public var isExternal: Bool { type == .customer || type == .thirdParty }
 }
 
-extension CaseEntry {
+extension Entry {
     /// Returns one of the details in `interaction`, such as `language`.
     public func detail(_ name: String) -> String? { interaction.first { $0.name == name }?.value }
 }

@@ -17,8 +17,8 @@ extension LinkKind? {
 
 extension Case {
     /// The case that this one is merged into, if any. Staff only.
-    public var mergedInto: CaseID? { links.first { $0.kind == .mergedInto }?.caseID }
+    public var mergedInto: CaseID? { links.first { $0.kind == .mergedInto }?.id }
 
     /// The cases that were merged into this one, if their own `mergedInto` confirms it. Staff only.
-    public var mergedFrom: [CaseID] { links.filter { $0.kind == .mergedFrom }.map(\.caseID) }
+    public var mergedFrom: [CaseID] { links.filter { $0.kind == .mergedFrom }.map(\.id) }
 }

@@ -10,12 +10,12 @@ public enum ErrorKind: String, CaseIterable, Sendable {
     case notByLink = "not-by-link"
     case notDue = "not-due"
     case notFound = "not-found"
-    case notOwner = "not-owner"
+    case notAssignee = "not-assignee"
     case notRequester = "not-requester"
-    case noWay = "no-way"
+    case unreachable = "unreachable"
     case otherCustomer = "other-customer"
     case overLimit = "over-limit"
-    case ownerAtWork = "owner-at-work"
+    case assigneeActive = "assignee-active"
     case staleVersion = "stale-version"
     case unsuitableAgent = "unsuitable-agent"
     case wrongRole = "wrong-role"
@@ -34,22 +34,22 @@ public enum ErrorKind: String, CaseIterable, Sendable {
     case directoryChanged = "directory-changed"
     case inUse = "in-use"
     case lastAdmin = "last-admin"
-    case nightIncomplete = "night-incomplete"
-    case nightRunning = "night-running"
+    case archiveRunIncomplete = "archive-run-incomplete"
+    case archiveRunActive = "archive-run-active"
     case noClockStep = "no-clock-step"
     case readOnly = "read-only"
-    case unfitChange = "unfit-change"
+    case invalidChange = "invalid-change"
     case version
-    case wrongNight = "wrong-night"
+    case wrongArchiveRun = "wrong-archive-run"
 
     // Errors of the call itself.
     case cancelled
     case directoryOld = "directory-old"
     case diskFull = "disk-full"
-    case fileDamaged = "file-damaged"
+    case attachmentDamaged = "attachment-damaged"
     case feedTooOld = "feed-too-old"
     case keyReused = "key-reused"
-    case attachmentCapacityExceeded = "no-room-for-files"
+    case quotaExceeded = "quota-exceeded"
     case modelFailed = "model-failed"
     case notLeader = "not-leader"
     case outcomeUnknown = "outcome-unknown"
@@ -59,7 +59,7 @@ public enum ErrorKind: String, CaseIterable, Sendable {
     case starting
     case stopping
     case storage
-    case tooManyCalls = "too-many-calls"
+    case rateLimited = "rate-limited"
     case unauthenticated
     case visitorLimit = "visitor-limit"
     case watchReplaced = "watch-replaced"

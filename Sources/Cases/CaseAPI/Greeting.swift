@@ -150,7 +150,7 @@ public struct Greeting: Hashable, Sendable {
     )
     private static let jobs = list(
         """
-        ceo cfo cto coo vd vp it hr manager director president founder owner chef engineer
+        ceo cfo cto coo vd vp it hr manager director president founder assignee chef engineer
         consultant assistant head marketing
         """
     )

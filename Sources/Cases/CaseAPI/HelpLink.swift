@@ -6,7 +6,7 @@ package enum HelpLink {
     /// The path of a public article's page. An article's ID needs no escaping.
     package static func path(of id: String) -> String { "\(home)/\(id)" }
 
-    /// The link for an email or a reply, or nil if `site`, the setting `desk-address`, is empty.
+    /// The link for an email or a reply, or nil if `site`, the setting `public-url`, is empty.
     package static func url(of id: String, at site: String) -> String? {
         site.isEmpty ? nil : site + path(of: id)
     }

@@ -26,7 +26,7 @@ extension ByteName {
 }
 
 /// An actor's ID: the name of a directory entry, or a `mailto:` or `tel:` URI.
-public struct PrincipalID: ByteName {
+public struct UserID: ByteName {
     /// The name.
     public let rawValue: String
     /// Wraps a name.

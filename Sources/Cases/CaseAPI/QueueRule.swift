@@ -1,37 +1,37 @@
 /// A rule that the company sets and a queue may override. The raw value is the setting's name.
 public enum QueueRule: String, CaseIterable, Sendable {
     /// The SLA targets.
-    case sla
+    case slaTargets
     /// Whether supervisors are alerted when a case is overdue.
-    case slaAlert = "sla-alert"
+    case alertWhenOverdue = "alert-when-overdue"
     /// The weekly business hours.
-    case hours
+    case businessHours
     /// The days without business hours.
     case holidays
     /// The time zone of hours and holidays.
-    case zone
+    case timeZone
     /// Whether an email that opens a case is acknowledged.
-    case acknowledge
+    case sendAcknowledgement
     /// The acknowledgement's text.
     case acknowledgementText = "acknowledgement-text"
     /// The wait before a silent customer is reminded.
     case remindAfter = "remind-after"
     /// The reminder's text.
     case reminderText = "reminder-text"
-    /// The wait before an unanswered case returns to its owner.
-    case silenceAfter = "silence-after"
+    /// The wait before an unanswered case returns to its assignee.
+    case noReplyTimeout = "no-reply-timeout"
 
     /// The name of the field of ``Queue`` that overrides the rule, as the protocol spells it.
     public var field: String {
         switch self {
-        case .sla: "sla_targets"
-        case .slaAlert: "calls_for_help"
-        case .hours, .holidays, .zone: rawValue
-        case .acknowledge: "acknowledges"
+        case .slaTargets: "sla_targets"
+        case .alertWhenOverdue: "alert_when_overdue"
+        case .businessHours, .holidays, .timeZone: rawValue
+        case .sendAcknowledgement: "acknowledges"
         case .acknowledgementText: "acknowledgement"
         case .remindAfter: "remind_after"
         case .reminderText: "reminder"
-        case .silenceAfter: "silence_after"
+        case .noReplyTimeout: "no_reply_timeout"
         }
     }
 }
@@ -42,35 +42,35 @@ extension Queue {
         get {
             func text(_ flag: Bool?) -> String { flag.map { $0 ? "on" : "off" } ?? "" }
             switch rule {
-            case .sla: return noSla ? "none" : slaTargets.map(\.text).joined(separator: ", ")
-            case .slaAlert: return text(callsForHelp)
-            case .hours: return hours
+            case .slaTargets: return noSla ? "none" : slaTargets.map(\.text).joined(separator: ", ")
+            case .alertWhenOverdue: return text(alertWhenOverdue)
+            case .businessHours: return businessHours
             case .holidays: return holidays.joined(separator: ", ")
-            case .zone: return zone
-            case .acknowledge: return text(acknowledges)
+            case .timeZone: return timeZone
+            case .sendAcknowledgement: return text(sendAcknowledgement)
             case .acknowledgementText: return acknowledgement
             case .remindAfter: return remindAfter
             case .reminderText: return reminder
-            case .silenceAfter: return silenceAfter
+            case .noReplyTimeout: return noReplyTimeout
             }
         }
         set {
             let flag: Bool? = newValue.isEmpty ? nil : newValue == "on"
             switch rule {
-            case .sla:
+            case .slaTargets:
                 noSla = newValue == "none"
                 slaTargets = newValue.split(separator: ",").compactMap {
                     SLATarget(text: String($0))
                 }
-            case .slaAlert: callsForHelp = flag
-            case .hours: hours = newValue
+            case .alertWhenOverdue: alertWhenOverdue = flag
+            case .businessHours: businessHours = newValue
             case .holidays: holidays = newValue.split(separator: ", ").map { String($0) }
-            case .zone: zone = newValue
-            case .acknowledge: acknowledges = flag
+            case .timeZone: timeZone = newValue
+            case .sendAcknowledgement: sendAcknowledgement = flag
             case .acknowledgementText: acknowledgement = newValue
             case .remindAfter: remindAfter = newValue
             case .reminderText: reminder = newValue
-            case .silenceAfter: silenceAfter = newValue
+            case .noReplyTimeout: noReplyTimeout = newValue
             }
         }
     }

@@ -40,7 +40,7 @@ package protocol DirectoryPage: PagedResponse {
     var directoryVersion: UInt64 { get set }
 }
 
-extension BeginRequest {
+extension StartRequest {
     /// The `create_key` with which the files of a visitor's first message are uploaded.
     package static let createKey = "first"
 }

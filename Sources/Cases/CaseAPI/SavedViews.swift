@@ -9,11 +9,11 @@ extension SavedView {
         .with {
             $0.statuses = statuses.isEmpty ? Self.defaultStatuses : statuses
             $0.priorities = priority.map { [$0] } ?? []
-            ($0.queue, $0.owner, $0.tag) = (queue, owner, tag)
-            ($0.channel, $0.words, $0.order) = (channel, words, order ?? .work)
+            ($0.queue, $0.assignee, $0.tag) = (queue, assignee, tag)
+            ($0.channel, $0.query, $0.order) = (channel, query, order ?? .work)
         }
     }
 
     /// False if a count would have to read each case, or the archive.
-    package var isCountable: Bool { words.isEmpty && tag.isEmpty && !statuses.contains(.archived) }
+    package var isCountable: Bool { query.isEmpty && tag.isEmpty && !statuses.contains(.archived) }
 }

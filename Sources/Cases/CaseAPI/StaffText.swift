@@ -24,7 +24,7 @@ extension String {
     }
 }
 
-extension CaseEntry {
+extension Entry {
     /// The text without markup, for a reader who gets no HTML.
     public var shownText: String { plainText ?? text }
 }
@@ -36,7 +36,7 @@ extension Attachment {
     ]
 
     /// True for a picture that browsers show, and that can hold no script.
-    public var isPicture: Bool { !isRedacted && Self.pictureTypes.contains(mediaType) }
+    public var isPicture: Bool { !isRedacted && Self.pictureTypes.contains(contentType) }
 }
 
 extension [Attachment] {

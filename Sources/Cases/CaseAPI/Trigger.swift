@@ -12,7 +12,7 @@ extension Trigger {
     }
 }
 
-extension CaseEntry {
+extension Entry {
     /// The names of the triggers that acted on the new case, in order. Nil for any other entry.
     public var triggerNames: [String]? {
         guard kind == .field, field == "triggers" else { return nil }

@@ -12,7 +12,7 @@ public enum WebhookEventType: String, CaseIterable, Sendable {
     case resolved = "case.resolved"
     case closed = "case.closed"
     case statusChanged = "case.status_changed"
-    /// The case has another owner or queue.
+    /// The case has another assignee or queue.
     case assigned = "case.assigned"
     /// The title, priority, tags, fields or requester changed, or no other type fits.
     case updated = "case.updated"

@@ -15,7 +15,7 @@ package enum CoordinatorEvent: Sendable {
     /// A shard announced when its next timer is due. It does so when that time moves earlier, and
     /// when it has a new leader.
     case dueAt(ShardID, Timestamp)
-    /// Cases in a shard started waiting, changed owner or stopped being worked on.
+    /// Cases in a shard started waiting, changed assignee or stopped being worked on.
     case shardChanged(ShardID)
     /// A read of a shard's cases finished. The page is nil if the read failed.
     case shardRead(AttemptID, DispatchPage?)
@@ -37,8 +37,8 @@ package struct Coordinator: Sendable {
     /// newer coordinator has taken over.
     package let epoch: Epoch
     private var sweeps: SweepPlanner
-    private var nights: NightPlanner
-    private var notices: NoticePlanner
+    private var nights: ArchiveRunPlanner
+    private var notices: AgentRemovalPlanner
     private var placement: PlacementPlanner
     private var dispatcher: Dispatcher
     private var attempts: UInt64 = 0
@@ -54,8 +54,8 @@ package struct Coordinator: Sendable {
     ) {
         self.epoch = epoch
         sweeps = SweepPlanner(epoch: epoch, shardCount: shardCount)
-        nights = NightPlanner(epoch: epoch)
-        notices = NoticePlanner(epoch: epoch)
+        nights = ArchiveRunPlanner(epoch: epoch)
+        notices = AgentRemovalPlanner(epoch: epoch)
         placement = PlacementPlanner(epoch: epoch)
         dispatcher = Dispatcher(epoch: epoch, shardCount: shardCount, presence: times)
     }
@@ -107,15 +107,17 @@ package struct Coordinator: Sendable {
 
     /// Reserves an agent's capacity for one more case. Returns nil if the coordinator does not know
     /// yet how many cases the agent has. The `.reservationUsed` event releases the reservation.
-    package mutating func reserve(for agent: PrincipalID, _ caseID: CaseID) -> Capacity? {
+    package mutating func reserve(for agent: UserID, _ caseID: CaseID) -> Capacity? {
         isStopped ? nil : dispatcher.reserve(for: agent, caseID)
     }
 
     /// Tracks which staff members are currently present.
-    package var presence: PresenceBook { dispatcher.presence }
+    package var presence: PresenceTracker { dispatcher.presence }
 
     /// Returns the agents' loads and the waiting cases, or nil until all shards have been read.
-    package mutating func board(_ state: SystemState) -> DispatchBoard? { dispatcher.board(state) }
+    package mutating func dispatchStatus(_ state: SystemState) -> DispatchStatus? {
+        dispatcher.status(state)
+    }
 
     private mutating func tick(
         now: Timestamp,
@@ -123,12 +125,12 @@ package struct Coordinator: Sendable {
         _ zone: ZoneRules
     ) -> [CoordinatorEffect] {
         guard state.cluster != nil else { return [] }
-        let view = NightPlanner.View(
-            schedule: state.settings.night,
+        let view = ArchiveRunPlanner.View(
+            schedule: state.settings.archiveTime,
             zone: zone,
             behind: state.nightsBehind,
             nextNumber: state.nextNightNumber,
-            running: state.runningNight,
+            running: state.activeArchiveRun,
             erasureCutoff: state.recentOpening(at: now) == nil ? state.erasureCutoff : nil,
             shardCount: state.shardCount
         )

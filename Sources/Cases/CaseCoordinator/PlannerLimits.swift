@@ -30,7 +30,7 @@ package enum PlannerLimits {
     static let sweepRoundsMax = 2
     /// The maximum number of shards that archive concurrently. The nightly run is not urgent.
     package static let nightShardsInFlightMax = 8
-    /// The maximum number of `ownerGone` and `ownerBack` commands in flight.
+    /// The maximum number of `assigneeGone` and `assigneeBack` commands in flight.
     package static let noticesInFlightMax = 8
     /// The maximum number of proposals in flight per planner.
     package static let proposalsInFlightMax = 16

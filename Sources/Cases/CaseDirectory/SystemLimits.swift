@@ -4,7 +4,7 @@ import Primitives
 
 /// Limits on the system group's data, all of which is kept in memory on every node.
 package enum SystemLimits {
-    /// The maximum size in bytes of a principal, team, queue or token id. It fits any mail address
+    /// The maximum size in bytes of a user, team, queue or token id. It fits any mail address
     /// (254 bytes, RFC 5321) with its scheme.
     package static let idBytesMax = RequestLimits.nameBytesMax
     /// The maximum size of a display name in bytes.
@@ -24,14 +24,14 @@ package enum SystemLimits {
     package static let replicasTarget = 3
     /// The maximum number of voters in the system group. Five tolerate two failures.
     package static let systemVotersMax = 5
-    /// The maximum number of principals (about 400 bytes each, 40 MB in total).
-    package static let principalsMax = 100_000
-    /// The maximum number of removed principals whose names are remembered (about 100 bytes each,
+    /// The maximum number of users (about 400 bytes each, 40 MB in total).
+    package static let usersMax = 100_000
+    /// The maximum number of removed users whose names are remembered (about 100 bytes each,
     /// 100 MB in total).
     package static let formerNamesMax = 1_000_000
     /// The maximum number of staff who have ever been allowed to own cases. Removed staff count
     /// too: their records are kept so that the shards can be notified if they are added back.
-    package static let ownersEverMax = 20_000
+    package static let assigneesEverMax = 20_000
     /// The maximum number of teams. The list must stay manageable for users.
     package static let teamsMax = 1_000
     /// The maximum number of queues. The list must stay manageable for users.
@@ -94,33 +94,33 @@ package enum SystemLimits {
     package static let signatureBytesMax = RequestLimits.valueBytesMax
     /// The default time for which a case stays assigned to an absent agent while the customer waits
     /// for a reply.
-    package static let absentTimeDefault = TimeSpan.seconds(1_800)
+    package static let unassignAfterDefault = TimeSpan.seconds(1_800)
     /// The allowed range of a service level's target time.
     package static let slaTargetBounds = TimeSpan.seconds(1)...TimeSpan.days(90)
     /// The maximum number of opening periods per day.
     package static let openingsMax = 8
     /// The default limit of an agent's assigned and open cases. It is more than a person can
     /// handle, so it acts only as a safety limit.
-    package static let caseMaximumDefault: UInt32 = 20
+    package static let caseLimitDefault: UInt32 = 20
     /// The default time that an agent has to accept an offered call or chat. Callers hang up if
     /// they wait longer.
-    package static let offerTimeDefault = TimeSpan.seconds(60)
+    package static let acceptTimeoutDefault = TimeSpan.seconds(60)
     /// The allowed range of the time that an agent has to accept an offered case. Noticing an offer
     /// takes a few seconds, and no offer needs more than a week.
-    package static let offerTimeBounds = TimeSpan.seconds(5)...TimeSpan.days(7)
+    package static let acceptTimeoutBounds = TimeSpan.seconds(5)...TimeSpan.days(7)
     /// The highest case limit that can be set for an agent.
-    package static let caseMaximumMax: UInt32 = 1_000
-    /// The maximum number of tokens per principal, enough for several machines and for rotation.
+    package static let caseLimitMax: UInt32 = 1_000
+    /// The maximum number of tokens per user, enough for several machines and for rotation.
     /// Expired and revoked tokens are kept until this limit is reached.
-    package static let tokensPerPrincipalMax = 16
+    package static let tokensPerUserMax = 16
     /// The maximum total number of tokens, excluding sessions (about 200 bytes each, 20 MB in
     /// total).
     package static let tokensMax = 100_000
-    /// The maximum number of browser sessions per principal. A further sign-in ends the oldest
+    /// The maximum number of browser sessions per user. A further sign-in ends the oldest
     /// session.
-    package static let sessionsPerPrincipalMax = 16
+    package static let sessionsPerUserMax = 16
     /// The total number of sessions (about 20 MB of memory) from which a sign-in replaces the
-    /// principal's oldest session. Only a principal without any adds to it then.
+    /// user's oldest session. Only a user without any adds to it then.
     package static let sessionsMax = 100_000
     /// The lifetime of a session. A user who signed in with a one-time link needs a new link
     /// afterwards.
@@ -151,7 +151,7 @@ package enum SystemLimits {
     /// applying stays fast.
     package static let resultsDroppedPerCommandMax = 16
     /// The number of nightly runs kept on record (two months of daily runs).
-    package static let nightsKept = 64
+    package static let archiveRunsKept = 64
     /// The maximum number of shard placements in one command, enough for all shards.
     package static let placementsPerCommandMax = 1_024
 }

@@ -25,11 +25,11 @@ package struct ExportFile: Sendable {
             hasBegun = true
         }
         for exported in page.cases {
-            if exported.record.idText != openCase {
+            if exported.case.idText != openCase {
                 endCase()
-                write(caseCount == 0 ? "\n{\"case\":" : ",\n{\"case\":", exported.record.json)
+                write(caseCount == 0 ? "\n{\"case\":" : ",\n{\"case\":", exported.case.json)
                 write(",\"entries\":[")
-                (openCase, isInAttachments, isListEmpty) = (exported.record.idText, false, true)
+                (openCase, isInAttachments, isListEmpty) = (exported.case.idText, false, true)
                 caseCount += 1
             }
             for entry in exported.entries { writeItem(entry.json) }

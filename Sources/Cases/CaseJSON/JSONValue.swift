@@ -139,7 +139,7 @@ extension Bool: JSONConvertible { package var json: JSONValue { .bool(self) } }
 extension String: JSONConvertible { package var json: JSONValue { .string(self) } }
 extension CaseID: JSONConvertible { package var json: JSONValue { .string(description) } }
 extension CaseNumber: JSONConvertible { package var json: JSONValue { .unsigned(rawValue) } }
-extension PrincipalID: JSONConvertible { package var json: JSONValue { .string(rawValue) } }
+extension UserID: JSONConvertible { package var json: JSONValue { .string(rawValue) } }
 
 extension Optional: JSONConvertible where Wrapped: JSONConvertible {
     package var json: JSONValue { self?.json ?? .null }

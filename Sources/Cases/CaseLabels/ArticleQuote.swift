@@ -8,10 +8,10 @@ package struct ArticleQuote: Sendable {
     /// The code of the customers' language, for an article that names none.
     private let language: String
 
-    /// `fallbackSite` stands in for an empty setting `desk-address`.
+    /// `fallbackSite` stands in for an empty setting `public-url`.
     package init(_ settings: [Setting], fallbackSite: String = "") {
         func value(_ name: String) -> String { settings.first { $0.name == name }?.value ?? "" }
-        site = value("desk-address").isEmpty ? fallbackSite : value("desk-address")
+        site = value("public-url").isEmpty ? fallbackSite : value("public-url")
         language = value("language")
     }
 
@@ -20,7 +20,7 @@ package struct ArticleQuote: Sendable {
         let t = Language.named(article.language) ?? Language.named(language) ?? .english
         // A path leads nowhere in an email.
         let text = article.text.replacing(/\]\(\/(?!\/)/) { _ in "](\(site)/" }
-        let link = article.isPublic ? HelpLink.url(of: article.name, at: site) : nil
+        let link = article.public ? HelpLink.url(of: article.slug, at: site) : nil
         return (text.isEmpty ? article.title.escapedAsMarkdown : text)
             + (link.map { "\n\n" + t("Read more: \($0)") } ?? "")
     }

@@ -47,7 +47,7 @@ extension Problem {
 extension TestStep {
     /// The display name of this test step.
     package func words(_ t: Language) -> String {
-        switch name {
+        switch step {
         case "signed-in": t("Signed in to the mailbox")
         case "sent": t("Sent")
         case "arrived": t("Arrived")
@@ -57,7 +57,7 @@ extension TestStep {
             t("Takes no name+tag@ addresses, so a few bounces may miss their case")
         case "case":
             t("Became a case: an agent's answer will reach you")
-        default: name
+        default: step
         }
     }
 }

@@ -8,7 +8,7 @@ extension Language {
     }
 }
 
-extension Survey {
+extension SatisfactionRating {
     /// True for "Very bad" and "Bad".
     package var isBad: Bool { rating <= 2 }
 }

@@ -51,10 +51,10 @@ extension Language {
         case .noMatch: self("No article matched")
         case .triedTwice: self("Two tries did not help")
         case .emailReply: self("The customer wrote outside the chat")
-        case .silence: self("The customer did not reply")
+        case .noReply: self("The customer did not reply")
         case .rejected: self("The answer did not help")
         case .unavailable: self("The AI agent was not available")
-        case .late: self("The AI agent did not answer in time")
+        case .timeout: self("The AI agent did not answer in time")
         case .left: self("The visitor left the chat")
         case .takenOver: self("A person took over")
         case .other, nil: self("Another reason")
@@ -65,7 +65,7 @@ extension Language {
         switch channel {
         case .email: self("Email")
         case .chat: self("Chat")
-        case .call: self("Call")
+        case .phone: self("Call")
         case .api: self("Desk or API")
         case .webForm: self("Web form")
         case nil: ""

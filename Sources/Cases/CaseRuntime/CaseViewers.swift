@@ -10,15 +10,15 @@ package struct CaseViewers: Sendable {
     /// The maximum number of cases tracked. No viewers are reported for further cases.
     package static let casesMax = 20_000
 
-    private var readers: [CaseID: [PrincipalID: Timestamp]] = [:]
+    private var readers: [CaseID: [UserID: Timestamp]] = [:]
     private var tidiedAt = Timestamp.zero
 
     /// Records that `reader` is viewing a case. Returns the case's other viewers, sorted by name.
     package mutating func note(
-        _ reader: PrincipalID,
+        _ reader: UserID,
         at id: CaseID,
         now: Timestamp
-    ) -> [PrincipalID] {
+    ) -> [UserID] {
         if tidiedAt + Self.lifetime <= now {
             tidiedAt = now
             readers = readers.mapValues { $0.filter { $0.value + Self.lifetime > now } }

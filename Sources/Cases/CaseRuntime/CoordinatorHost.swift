@@ -179,27 +179,27 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
         eventLoop.execute { [self] in
             let isNobody = ReplicaFailure.notLeader(leader: nil)
             switch question {
-            case .room(let agent, let id, let owner):
+            case .capacity(let agent, let id, let assignee):
                 guard let capacity = state.value.coordinator?.reserve(for: agent, id) else {
                     return reply(.failure(isNobody))
                 }
-                let answer = AssignmentFacts(
+                let answer = AssignmentContext(
                     capacity: capacity,
-                    owner: owner.map { facts(of: $0, on: id) }
+                    assignee: assignee.map { facts(of: $0, on: id) }
                 )
                 reply(.success(answer.encodedBytes))
             case .used(let reservation, let wasAccepted):
                 step(.reservationUsed(reservation, wasAccepted: wasAccepted))
                 reply(.success([]))
-            case .board:
-                guard let board else {
+            case .status:
+                guard let dispatchStatus else {
                     return reply(.failure(isNobody))
                 }
-                reply(.success(board.encodedBytes))
-            case .look(let reader, let id):
+                reply(.success(dispatchStatus.encodedBytes))
+            case .view(let reader, let id):
                 let now = clock.now()
                 let others = state.value.viewers.note(reader, at: id, now: now)
-                reply(.success(LookerNames(names: others).encodedBytes))
+                reply(.success(ViewerNames(names: others).encodedBytes))
             case .presence(let report):
                 step(.presence(report))
                 guard let presence = state.value.coordinator?.presence else {
@@ -219,7 +219,7 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
     }
 
     /// Returns the coordinator's knowledge of who is present. Nil on any other node.
-    package func presenceBook() async -> PresenceBook? {
+    package func presenceBook() async -> PresenceTracker? {
         await withCheckedContinuation { waiter in
             eventLoop.execute { [self] in
                 waiter.resume(returning: state.value.coordinator?.presence)
@@ -229,22 +229,24 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
 
     // MARK: On the loop
 
-    /// Returns the owner's presence, which determines whether a colleague may take over the case.
-    private func facts(of owner: PrincipalID, on id: CaseID) -> OwnerFacts {
+    /// Returns the assignee's presence, which determines whether a colleague may take over the case.
+    private func facts(of assignee: UserID, on id: CaseID) -> AssigneeInfo {
         let (known, now) = (system.machine.state, clock.now())
-        // An owner who was removed from the directory counts as absent.
-        guard let presence = state.value.coordinator?.presence, known.agentFacts(owner) != nil
-        else { return OwnerFacts(id: owner, isThere: false) }
-        let isThere = presence.absence(of: owner, known, at: now) == nil
-        return OwnerFacts(
-            id: owner,
-            isThere: isThere || presence.isTyping(owner, on: id, known, at: now)
+        // An assignee who was removed from the directory counts as absent.
+        guard let presence = state.value.coordinator?.presence, known.agentInfo(assignee) != nil
+        else { return AssigneeInfo(id: assignee, isThere: false) }
+        let isThere = presence.absence(of: assignee, known, at: now) == nil
+        return AssigneeInfo(
+            id: assignee,
+            isThere: isThere || presence.isTyping(assignee, on: id, known, at: now)
         )
     }
 
     /// The number of cases per agent and the waiting cases. Nil unless this node is the
     /// coordinator.
-    package var board: DispatchBoard? { state.value.coordinator?.board(system.machine.state) }
+    package var dispatchStatus: DispatchStatus? {
+        state.value.coordinator?.dispatchStatus(system.machine.state)
+    }
 
     private func tick() {
         let leadership = system.replica.leadership
@@ -259,7 +261,7 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
             beginEpoch(Epoch(incarnation: cluster.incarnation, term: leadership.term))
             return
         }
-        step(.tick(now: clock.now(), state: known, zone: zone(known.settings.zone)))
+        step(.tick(now: clock.now(), state: known, zone: zone(known.settings.timeZone)))
     }
 
     private func beginEpoch(_ epoch: Epoch) {

@@ -85,7 +85,7 @@ package final class ShardMachine: StoredMachine {
         StampedShardCommand(at: at, command: command).encodedBytes
     }
 
-    package func apply(_ entries: [Entry]) throws -> [ShardResult?] {
+    package func apply(_ entries: [LogEntry]) throws -> [ShardResult?] {
         answers(try store.extend(entries))
     }
 

@@ -78,11 +78,11 @@ package final class SystemMachine: StoredMachine {
         return command.encodedBytes
     }
 
-    package func apply(_ entries: [Entry]) throws -> [SystemResult?] {
+    package func apply(_ entries: [LogEntry]) throws -> [SystemResult?] {
         let version = version
         var (state, applied) = (version.state, version.applied)
         var answers: [SystemResult?] = []
-        var batch: [(entry: Entry, mutations: [SystemMutation])] = []
+        var batch: [(entry: LogEntry, mutations: [SystemMutation])] = []
         for entry in entries {
             guard entry.index > applied.index else {
                 answers.append(nil)
@@ -130,12 +130,12 @@ extension SystemMachine {
 
     /// Returns the changes in the directory's audit chain that are numbered below `number`, newest
     /// first. Reads the store, so call it on a reader thread.
-    package func changes(below number: UInt64, limit: Int) throws -> [DirectoryChangeRecord] {
+    package func changes(below number: UInt64, limit: Int) throws -> [AuditEventRecord] {
         try store.records(
-            ofKind: DirectoryChangeRecord.recordKind,
-            below: DirectoryChangeRecord.recordKey(number),
+            ofKind: AuditEventRecord.recordKind,
+            below: AuditEventRecord.recordKey(number),
             limit: limit
-        ).map { try DirectoryChangeRecord(record: $0.1) }
+        ).map { try AuditEventRecord(record: $0.1) }
     }
 
     /// Returns up to `limit` earlier versions of an article that are numbered below `version`, newest

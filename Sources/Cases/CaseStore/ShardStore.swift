@@ -117,7 +117,7 @@ package final class ShardStore: Sendable {
     /// - Returns: one result per entry, in order. A refusal is a result, not an error.
     /// - Throws: `.diskFull` if the disk is full; nothing changed, so free space and retry. After
     ///   any other error, stop the replica.
-    package func apply(_ batch: [Entry]) throws(StoreError) -> [AppliedResult] {
+    package func apply(_ batch: [LogEntry]) throws(StoreError) -> [AppliedResult] {
         let results = try extend(batch)
         try commit()
         return results
@@ -131,7 +131,7 @@ package final class ShardStore: Sendable {
     /// - Returns: one result per entry, in order.
     /// - Throws: the same errors as `apply`. The whole transaction is rolled back, and the caller
     ///   must apply all its batches again.
-    package func extend(_ batch: [Entry]) throws(StoreError) -> [AppliedResult] {
+    package func extend(_ batch: [LogEntry]) throws(StoreError) -> [AppliedResult] {
         guard !batch.isEmpty else { return [] }
         return try file.extend {
             writer.undo()
@@ -159,7 +159,7 @@ package final class ShardStore: Sendable {
     /// - Returns: nil if the entry must go through `extend`. Nothing has changed then.
     /// - Throws: errors after which the replica must stop.
     package func applyInMemory(
-        _ entry: Entry,
+        _ entry: LogEntry,
         _ stamped: StampedShardCommand
     ) throws(StoreError) -> AppliedResult? {
         try writer.useIfFree { open throws(StoreError) in

@@ -9,7 +9,7 @@ package enum StoreLimits {
     /// The characters of a damaged file's name that a report shows, so that its case fits too.
     static let shownNameMax = 100
     /// The maximum number of cases that one command processes when it fires timers, archives cases
-    /// or releases them from their owner. Applying such a command takes about 20 ms.
+    /// or releases them from their assignee. Applying such a command takes about 20 ms.
     package static let sweepPageMax = 500
     /// The maximum number of rows per read of a list, history or feed. The response usually stays
     /// under about 5 MB.

@@ -94,7 +94,8 @@ package final class SystemStore: Sendable {
     /// must follow without a gap.
     /// - Throws: `.diskFull` if the disk is full; nothing changed, so free space and retry. After
     ///   any other error, stop the replica.
-    package func apply(_ batch: [(entry: Entry, mutations: [SystemMutation])]) throws(StoreError) {
+    package func apply(_ batch: [(entry: LogEntry, mutations: [SystemMutation])]) throws(StoreError)
+    {
         guard !batch.isEmpty else { return }
         let state = try file.write { db throws(StoreError) in
             var state = try Self.loadState(db)

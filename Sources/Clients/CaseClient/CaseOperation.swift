@@ -23,7 +23,7 @@ extension CaseOperation {
     /// The same action with files attached to its text. The tokens come from `CaseClient.Cases.upload`.
     public func attaching(_ tokens: [String]) -> CaseOperation {
         var wire = wire
-        wire.files = tokens
+        wire.attachments = tokens
         return CaseOperation(wire)
     }
 
@@ -35,8 +35,8 @@ extension CaseOperation {
     /// - Returns: a copy of the action with these CC changes.
     public func inCopy(to added: [String], without removed: [String] = []) -> CaseOperation {
         var wire = wire
-        wire.copyTo = added
-        wire.without = removed
+        wire.cc = added
+        wire.removeCc = removed
         return CaseOperation(wire)
     }
 
@@ -58,9 +58,9 @@ extension CaseOperation {
 
     /// Copies a comment, question or solution only to the addresses that `inCopy` added. Use it to
     /// send to exactly the recipients that a person has seen, whatever arrived meanwhile.
-    public func withoutOtherCopies() -> CaseOperation {
+    public func replacingCc() -> CaseOperation {
         var wire = wire
-        wire.onlyCopyTo = true
+        wire.replaceCc = true
         return CaseOperation(wire)
     }
 }
@@ -71,8 +71,8 @@ extension CaseOperation {
     public static let assignToMe = takeOver(from: "")
 
     /// Replies to the customer. With `keepOpen`, the case stays open instead of becoming pending.
-    public static func comment(_ text: String, keepOpen: Bool) -> CaseOperation {
-        var wire = comment(text).wire
+    public static func reply(_ text: String, keepOpen: Bool) -> CaseOperation {
+        var wire = reply(text).wire
         wire.keepOpen = keepOpen
         return CaseOperation(wire)
     }
@@ -80,16 +80,16 @@ extension CaseOperation {
     /// Replies to the customer at `time`, which must be in the future and at most 90 days away. With
     /// `resolves` the reply resolves the case, and with `keepOpen` it leaves the case open. Files, Cc
     /// and Bcc are added as to any reply. `Case.scheduledReply` tells whether it still waits.
-    public static func scheduleReply(
+    public static func sendLater(
         _ text: String,
         at time: Date,
         resolves: Bool = false,
         keepOpen: Bool = false
     ) -> CaseOperation {
-        let reply = ScheduleAction.with {
+        let reply = SendLaterAction.with {
             ($0.text, $0.sendAt, $0.resolves) = (text, time, resolves)
         }
-        var wire = CaseOperation(.scheduleReply(reply)).wire
+        var wire = CaseOperation(.sendLater(reply)).wire
         wire.keepOpen = keepOpen
         return CaseOperation(wire)
     }

@@ -58,7 +58,7 @@ struct ConnectError: Error {
             self.init(
                 .tooManyRequests,
                 .resourceExhausted,
-                .tooManyCalls,
+                .rateLimited,
                 "too many large requests: try again in a while",
                 error.headers
             )

@@ -46,7 +46,7 @@ package struct Effects: Sendable {
     /// `entries`.
     package internal(set) var snapshot: Snapshot?
     /// The entries to append. They replace all existing entries from their first index onward.
-    package internal(set) var entries: [Entry] = []
+    package internal(set) var entries: [LogEntry] = []
     /// True if the write must be synced to disk, because the entries, term or vote changed.
     ///
     /// A new commit index alone needs no sync, because it is safe to lose. A snapshot needs none
@@ -58,7 +58,7 @@ package struct Effects: Sendable {
     /// The messages to send immediately.
     package internal(set) var messages: [Message] = []
     /// The committed entries to apply.
-    package internal(set) var committed: [Entry] = []
+    package internal(set) var committed: [LogEntry] = []
     /// True if a follower needs a snapshot and storage has no suitable one. The driver should
     /// snapshot the applied state. The core checks for it again at the next heartbeat.
     package internal(set) var wantsSnapshot = false

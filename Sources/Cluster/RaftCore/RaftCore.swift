@@ -55,7 +55,7 @@ package struct RaftCore: Sendable {
     /// Membership changes up to this index have taken effect.
     var changesAppliedThrough = LogIndex.zero
     /// Membership changes given to the driver but not yet applied, oldest first.
-    var changesApplying: [Entry] = []
+    var changesApplying: [LogEntry] = []
     /// Payload bytes in the leader's log that are not applied yet.
     var uncommittedBytes: UInt64 = 0
     var reads = ReadRounds()
@@ -148,9 +148,9 @@ package struct RaftCore: Sendable {
         case .campaign:
             campaignIfAllowed(settings.preVote ? .preElection : .election)
         case .propose(let payloads):
-            return propose(payloads.map { Entry(term: .zero, index: .zero, payload: $0) })
+            return propose(payloads.map { LogEntry(term: .zero, index: .zero, payload: $0) })
         case .proposeConfigurationChange(let change):
-            return propose([Entry(change)])
+            return propose([LogEntry(change)])
         case .received(let message):
             return receive(message)
         case .persisted(let receipt):
@@ -200,7 +200,7 @@ package struct RaftCore: Sendable {
     }
 }
 
-extension Entry {
+extension LogEntry {
     /// Creates the entry that proposes a membership change.
     init(_ change: ConfigurationChange) {
         self.init(

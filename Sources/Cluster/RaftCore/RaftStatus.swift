@@ -43,7 +43,7 @@ package struct RaftStatus: Sendable {
 
 /// A subset of `RaftStatus` that is cheap enough for the driver to read after every batch of
 /// inputs.
-package struct RaftBrief: Sendable {
+package struct RaftSummary: Sendable {
     /// The latest term seen.
     package var term: Term
     /// The current leader, or `NodeID.none` if it is unknown.
@@ -59,8 +59,8 @@ package struct RaftBrief: Sendable {
 
 extension RaftCore {
     /// A cheap summary of the frequently changing state.
-    package var brief: RaftBrief {
-        RaftBrief(
+    package var brief: RaftSummary {
+        RaftSummary(
             term: term,
             lead: lead,
             role: role,

@@ -109,7 +109,7 @@ extension ReplicaDriver {
         }
     }
 
-    private mutating func deliver(_ entries: [Entry]) {
+    private mutating func deliver(_ entries: [LogEntry]) {
         var delivered: [DeliveredEntry] = []
         delivered.reserveCapacity(entries.count)
         for entry in entries {
@@ -130,7 +130,7 @@ extension ReplicaDriver {
     ///
     /// Also fails the pending proposals whose entries a newer leader has overwritten. Those have a
     /// lower index than `entry`, or the same index and a different term.
-    private mutating func takeTicket(for entry: Entry) -> Ticket? {
+    private mutating func takeTicket(for entry: LogEntry) -> Ticket? {
         while pendingStart < pending.count {
             let first = pending[pendingStart]
             guard first.index <= entry.index else { return nil }

@@ -8,7 +8,7 @@ package struct ReplicaWrite: Sendable {
     /// The hard state to persist, or nil if it is unchanged.
     package var hardState: HardState?
     /// The entries to append. They replace all existing entries from their first index onward.
-    package var entries: [Entry]
+    package var entries: [LogEntry]
     /// A received snapshot to install, or nil. If set, the log restarts after the snapshot, and
     /// `entries` are its first entries.
     package var snapshot: Snapshot?
@@ -18,7 +18,7 @@ package struct ReplicaWrite: Sendable {
     package init(
         group: GroupID,
         hardState: HardState?,
-        entries: [Entry],
+        entries: [LogEntry],
         snapshot: Snapshot? = nil,
         needsReceipt: Bool = true
     ) {
@@ -33,7 +33,7 @@ package struct ReplicaWrite: Sendable {
 /// A committed entry for the store to apply, with the ticket of any local caller that waits for the
 /// result.
 package struct DeliveredEntry: Sendable {
-    package var entry: Entry
+    package var entry: LogEntry
     /// Identifies the caller that waits for the result. Set only if this node proposed the entry as
     /// leader.
     package var ticket: Ticket?

@@ -5,7 +5,7 @@ import Primitives
 package enum LogWrite: Hashable, Sendable {
     /// Appends entries. If the first index is already in the log, the existing entries from that
     /// index onward are replaced.
-    case entries(GroupID, [Entry])
+    case entries(GroupID, [LogEntry])
     /// Stores the term, vote and commit index. The commit index must not exceed the last entry, so
     /// write entries first.
     case hardState(GroupID, HardState)

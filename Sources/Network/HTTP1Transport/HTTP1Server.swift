@@ -116,7 +116,7 @@ package final class HTTP1Server: Sendable {
             let pipeline = channel.pipeline.syncOperations
             try pipeline.addHandler(ProxyHeader(configuration.connections))
             if let tls { try pipeline.addHandler(TLSHandler(context: tls)) }
-            try pipeline.addHandler(FirstBytes(http, turns, configuration, quiet))
+            try pipeline.addHandler(DeferredHTTPSetup(http, turns, configuration, quiet))
         }
         return HTTP1Server(channel, configuration, handler)
     }

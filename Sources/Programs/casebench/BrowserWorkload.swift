@@ -5,9 +5,9 @@ import CaseClient
 struct BrowserWorkload: Workload {
     static let name = "browsers"
 
-    let stage: Stage
-    private let screens: Screens
-    private let cases: [OwnedCase]
+    let stage: BenchDirectory
+    private let screens: SimulatedBrowsers
+    private let cases: [AssignedCase]
     private let teams: Int
 
     /// The number of browsers that sign in concurrently.
@@ -16,7 +16,13 @@ struct BrowserWorkload: Workload {
     /// second.
     fileprivate static let pause = Duration.seconds(1)
 
-    init(stage: Stage, desk: CaseEndpoint, browsers: Int, teams: Int, callers: Int) async throws {
+    init(
+        stage: BenchDirectory,
+        desk: CaseEndpoint,
+        browsers: Int,
+        teams: Int,
+        callers: Int
+    ) async throws {
         self.stage = stage
         self.teams = teams
         let names = (0..<teams).map { "\(stage.queue)-\($0)" }
@@ -31,16 +37,16 @@ struct BrowserWorkload: Workload {
         }
         _ = try await inParallel(stage.agents.count, inFlight: 16) { index in
             try await stage.clients[0].directory.put(
-                Principal.with {
+                User.with {
                     $0.name = stage.agents[index].name
                     $0.role = .agent
                     $0.teams = [names[index % teams]]
-                    $0.maximum = 1_000
+                    $0.caseLimit = 1_000
                 }
             )
         }
         cases = try await inParallel(callers, inFlight: 16) { index in
-            let owner = stage.agents[index % stage.agents.count]
+            let assignee = stage.agents[index % stage.agents.count]
             let title = "bench \(stage.run) case \(index)"
             let receipt = try await stage.client(index).cases.create(
                 CreateRequest.with {
@@ -48,16 +54,16 @@ struct BrowserWorkload: Workload {
                     $0.message = "A case to watch."
                     $0.requester = .init(
                         name: "Bench \(index)",
-                        address: "bench-\(index)@example.com"
+                        email: "bench-\(index)@example.com"
                     )
                     $0.queue = names[index % stage.agents.count % teams]
-                    $0.asOwner = true
+                    $0.assignToMe = true
                 },
-                options: owner.call
+                options: assignee.call
             )
-            return OwnedCase(id: receipt.caseID, title: title, owner: owner)
+            return AssignedCase(id: receipt.id, title: title, assignee: assignee)
         }
-        let screens = Screens()
+        let screens = SimulatedBrowsers()
         self.screens = screens
         _ = try await inParallel(browsers, inFlight: Self.signInsInFlight) { index in
             let agent = index % stage.agents.count
@@ -86,9 +92,9 @@ struct BrowserWorkload: Workload {
     /// A worker that adds a comment to its own case once a second. It first waits for its previous
     /// comment to reach the browsers.
     struct Worker: LoadWorker {
-        let screens: Screens
+        let screens: SimulatedBrowsers
         let client: CaseClient
-        let known: OwnedCase
+        let known: AssignedCase
         let index: Int
         let team: Int
         var count = 0
@@ -101,9 +107,12 @@ struct BrowserWorkload: Workload {
             do throws(CaseClientError) {
                 let missing = try await meter.time { () async throws(CaseClientError) in
                     try await client.cases.execute(
-                        .comment("\(Screens.mark(index, count)) We are at it.", keepOpen: true),
+                        .reply(
+                            "\(SimulatedBrowsers.mark(index, count)) We are at it.",
+                            keepOpen: true
+                        ),
                         on: known.id,
-                        options: known.owner.call
+                        options: known.assignee.call
                     )
                     return await screens.missing(change)
                 }

@@ -36,14 +36,14 @@ struct Casebench: AsyncParsableCommand {
             """,
         version: "casebench \(ProgramVersion.text)",
         subcommands: [
-            CommentLoad.self, LifecycleLoad.self, ReadLoad.self, DeskLoad.self, BrowserLoad.self,
+            ReplyLoad.self, LifecycleLoad.self, ReadLoad.self, DeskLoad.self, BrowserLoad.self,
             ChatLoad.self, SearchLoad.self, SuggestLoad.self, FillYear.self, ReportLoad.self,
             TriggerLoad.self,
         ]
     )
 }
 
-struct CommentLoad: AsyncParsableCommand {
+struct ReplyLoad: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "comment",
         abstract: "Comments on existing cases."
@@ -59,7 +59,7 @@ struct CommentLoad: AsyncParsableCommand {
             agents: min(Self.agentsMax, options.cases),
             requesters: 0
         ) { stage in
-            try await CommentWorkload(
+            try await ReplyWorkload(
                 stage: stage,
                 caseCount: options.cases,
                 payloadBytes: options.payload,
@@ -246,7 +246,7 @@ extension BenchOptions {
     func measure<Load: Workload>(
         agents: Int,
         requesters: Int,
-        _ make: (Stage) async throws -> Load
+        _ make: (BenchDirectory) async throws -> Load
     ) async throws {
         let clients = try target.clients()
         do {
@@ -254,7 +254,7 @@ extension BenchOptions {
             let started = Date()
             let run = String(UInt64(started.timeIntervalSince1970 * 1_000), radix: 36)
             Self.say("run \(run): setting up")
-            let stage = try await Stage.set(
+            let stage = try await BenchDirectory.set(
                 run: run,
                 clients: clients,
                 agents: agents,

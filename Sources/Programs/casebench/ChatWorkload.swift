@@ -41,14 +41,14 @@ struct ChatWorkload: Workload {
     /// The number of chats that begin at the same time.
     private static let beginsInFlight = 4
 
-    let stage: Stage
+    let stage: BenchDirectory
     let plan: Plan
-    let arrivals = Arrivals()
+    let arrivals = ChatDeliveries()
     let start = ContinuousClock.now
     private var chats: [Chat] = []
     private var streams: [WebConnection] = []
 
-    init(stage: Stage, _ plan: Plan) async throws {
+    init(stage: BenchDirectory, _ plan: Plan) async throws {
         (self.stage, self.plan) = (stage, plan)
         let teams = (0..<plan.teams).map { "\(stage.queue)-\($0)" }
         // The idle frames belong to a team without agents, so their cases ring nowhere.
@@ -88,10 +88,10 @@ struct ChatWorkload: Workload {
         }
         _ = try await inParallel(stage.agents.count, inFlight: 16) { index in
             try await admin.directory.put(
-                Principal.with {
+                User.with {
                     ($0.name, $0.role) = (stage.agents[index].name, .agent)
                     $0.teams = [teams[index % teams.count]]
-                    $0.maximum = UInt32(Self.chatsPerAgent + 1)
+                    $0.caseLimit = UInt32(Self.chatsPerAgent + 1)
                 }
             )
         }
@@ -100,9 +100,9 @@ struct ChatWorkload: Workload {
             return try await stage.client(index).cases.create(
                 CreateRequest.with {
                     $0.message = "Email \(index) waits."
-                    $0.requester = .init(name: "Bench", address: "bench-\(index)@example.com")
+                    $0.requester = .init(name: "Bench", email: "bench-\(index)@example.com")
                     ($0.queue, $0.channel) = (teams[agent % teams.count], .email)
-                    $0.asOwner = index == agent
+                    $0.assignToMe = index == agent
                 },
                 options: stage.agents[agent].call
             )
@@ -122,7 +122,7 @@ struct ChatWorkload: Workload {
         }
         let page = stream.another()
         defer { page.close() }
-        try await page.post("/here", [:])
+        try await page.post("/heartbeat", [:])
         try await page.post("/presence", ["presence": "available"])
         return stream
     }
@@ -188,9 +188,9 @@ struct ChatWorkload: Workload {
         let bytes = try await stage.clients[0].cluster.load().residentBytes
         print("the node's memory, with \(streams.count) streams open: \(bytes >> 20) MB")
         for connection in streams + chats.flatMap({ [$0.visitor, $0.desk] }) { connection.close() }
-        let owners = Dictionary(uniqueKeysWithValues: chats.map { ($0.id, $0.agent) })
+        let assignees = Dictionary(uniqueKeysWithValues: chats.map { ($0.id, $0.agent) })
         var audit = try await Auditor(stage: stage, payloadBytes: plan.payloadBytes)
-            .run(workers.map(\.journal)) { [stage] in stage.agents[owners[$0] ?? 0] }
+            .run(workers.map(\.journal)) { [stage] in stage.agents[assignees[$0] ?? 0] }
         for finding in workers.flatMap(\.wrong) { audit.fail(finding) }
         return audit
     }

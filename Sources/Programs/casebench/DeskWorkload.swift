@@ -8,10 +8,10 @@ import Primitives
 struct DeskWorkload: Workload {
     static let name = "desk"
 
-    let stage: Stage
+    let stage: BenchDirectory
     let queues: [String]
     /// The open cases to which worker 0 adds comments.
-    let open: [OwnedCase]
+    let open: [AssignedCase]
     let waiting: Int
     let seed: UInt64
     private let watches: [Task<Void, any Error>]
@@ -25,7 +25,7 @@ struct DeskWorkload: Workload {
     private static let batch = 20_000
 
     init(
-        stage: Stage,
+        stage: BenchDirectory,
         caseCount: Int,
         watchers: Int,
         seed: UInt64,
@@ -43,7 +43,7 @@ struct DeskWorkload: Workload {
             )
         }
         self.queues = queues
-        var open: [OwnedCase] = []
+        var open: [AssignedCase] = []
         for start in stride(from: 0, to: caseCount, by: Self.batch) {
             let count = min(Self.batch, caseCount - start)
             let made = try await inParallel(count, inFlight: Self.creationsInFlight) { index in
@@ -63,14 +63,14 @@ struct DeskWorkload: Workload {
 
     private static func waits(_ index: Int) -> Bool { index % 10 == 0 }
 
-    /// Creates one case. Returns the case if it stays open with an owner, otherwise nil.
+    /// Creates one case. Returns the case if it stays open with an assignee, otherwise nil.
     private static func make(
         _ index: Int,
         in queues: [String],
-        _ stage: Stage
-    ) async throws -> OwnedCase? {
+        _ stage: BenchDirectory
+    ) async throws -> AssignedCase? {
         // Switch to the next agent every 100 cases, so that each agent gets every kind of case.
-        let owner = stage.agents[(index / 100) % stage.agents.count]
+        let assignee = stage.agents[(index / 100) % stage.agents.count]
         let client = stage.client(index)
         let title = "bench \(stage.run) case \(index)"
         let id = try await client.cases.create(
@@ -79,19 +79,19 @@ struct DeskWorkload: Workload {
                 $0.message = "A case to find."
                 $0.requester = .init(
                     name: "Bench \(index / 10)",
-                    address: "bench-\(index / 10)@example.com"
+                    email: "bench-\(index / 10)@example.com"
                 )
                 $0.queue = queues[(index / 10) % queues.count]
-                $0.asOwner = !waits(index)
+                $0.assignToMe = !waits(index)
             },
-            options: owner.call
-        ).caseID
+            options: assignee.call
+        ).id
         if waits(index) { return nil }
-        if index % 100 == 1 { return OwnedCase(id: id, title: title, owner: owner) }
+        if index % 100 == 1 { return AssignedCase(id: id, title: title, assignee: assignee) }
         let end: CaseOperation =
             index % 10 == 2
-            ? .proposeSolution(note: "Done.", message: "This should do.") : .close(notes: "Done.")
-        try await client.cases.execute(end, on: id, options: owner.call)
+            ? .resolve(note: "Done.", message: "This should do.") : .close(notes: "Done.")
+        try await client.cases.execute(end, on: id, options: assignee.call)
         return nil
     }
 
@@ -119,9 +119,9 @@ struct DeskWorkload: Workload {
             do throws(CaseClientError) {
                 if index == 0, let known = workload.open.randomElement(using: &random) {
                     try await client.cases.execute(
-                        .comment("We are at it.", keepOpen: true),
+                        .reply("We are at it.", keepOpen: true),
                         on: known.id,
-                        options: known.owner.call
+                        options: known.assignee.call
                     )
                     try? await Task.sleep(for: DeskWorkload.writePause)
                     return
@@ -148,18 +148,18 @@ struct DeskWorkload: Workload {
                 }
             }
             let mine = ListRequest.with {
-                $0.owner = "me"
+                $0.assignee = "me"
                 $0.statuses = [.assigned, .open, .parked, .pending]
-                $0.order = .changedDescending
+                $0.order = .updated
             }
             let all = ListRequest.with {
                 $0.statuses = [.new, .escalated]
                 $0.order = .queue
             }
             let solved = ListRequest.with {
-                $0.owner = "me"
+                $0.assignee = "me"
                 $0.statuses = [.resolved, .closed]
-                $0.order = .changedDescending
+                $0.order = .updated
             }
             let counts = try await meter.time { () async throws(CaseClientError) in
                 try await client.cases.count([mine] + waiting, options: call)

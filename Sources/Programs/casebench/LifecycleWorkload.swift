@@ -5,7 +5,7 @@ import CaseClient
 struct LifecycleWorkload: Workload {
     static let name = "lifecycle"
 
-    let stage: Stage
+    let stage: BenchDirectory
     let payloadBytes: Int
 
     func worker(_ index: Int) -> Worker {
@@ -14,7 +14,7 @@ struct LifecycleWorkload: Workload {
 
     func audit(_ workers: [Worker]) async throws -> Audit {
         // A requester can see only their own cases, so each case is read back as its requester.
-        var readers: [CaseID: Stage.Actor] = [:]
+        var readers: [CaseID: BenchDirectory.Actor] = [:]
         var finished: Set<CaseID> = []
         for worker in workers {
             for line in worker.journal.lines { readers[line.caseID] = worker.requester }
@@ -37,15 +37,15 @@ struct LifecycleWorkload: Workload {
 
     /// Acts as both an agent and a requester, on one case at a time.
     struct Worker: LoadWorker {
-        let stage: Stage
+        let stage: BenchDirectory
         let payloadBytes: Int
         let index: Int
         var sequence = 0
         var journal = Journal()
         var finished: [CaseID] = []
 
-        var agent: Stage.Actor { stage.agents[index % stage.agents.count] }
-        var requester: Stage.Actor { stage.requesters[index % stage.requesters.count] }
+        var agent: BenchDirectory.Actor { stage.agents[index % stage.agents.count] }
+        var requester: BenchDirectory.Actor { stage.requesters[index % stage.requesters.count] }
 
         mutating func step(_ meter: inout Meter) async {
             let client = stage.client(index)
@@ -57,13 +57,13 @@ struct LifecycleWorkload: Workload {
                     $0.title = "bench \(stage.run) life \(index)/\(sequence)"
                     $0.message = opening.text(bytes: payloadBytes)
                     $0.queue = stage.queue
-                    $0.requester = .init(principal: .init(requester.name))
+                    $0.requester = .init(identity: .init(requester.name))
                 }
                 let created = try await meter.time { () async throws(CaseClientError) in
                     // Only staff may choose a queue, so the agent creates the case for the customer.
                     try await client.cases.create(new, options: agent.call)
                 }
-                let id = created.caseID
+                let id = created.id
                 journal.add(id, opening, .acknowledged(version: created.version))
                 _ = try await meter.time { () async throws(CaseClientError) in
                     try await client.cases.execute(.assignToMe, on: id, options: agent.call)
@@ -71,7 +71,7 @@ struct LifecycleWorkload: Workload {
                 try await comment(id, &meter)
                 _ = try await meter.time { () async throws(CaseClientError) in
                     try await client.cases.execute(
-                        .proposeSolution(note: "Done.", message: "This should do."),
+                        .resolve(note: "Done.", message: "This should do."),
                         on: id,
                         options: agent.call
                     )
@@ -98,7 +98,7 @@ struct LifecycleWorkload: Workload {
             let text = marker.text(bytes: payloadBytes)
             do {
                 let receipt = try await meter.time { () async throws(CaseClientError) in
-                    try await client.cases.execute(.comment(text), on: id, options: agent.call)
+                    try await client.cases.execute(.reply(text), on: id, options: agent.call)
                 }
                 journal.add(id, marker, .acknowledged(version: receipt.version))
             } catch {

@@ -5,14 +5,14 @@ import Primitives
 struct ReadWorkload: Workload {
     static let name = "read"
 
-    let stage: Stage
-    let cases: [OwnedCase]
+    let stage: BenchDirectory
+    let cases: [AssignedCase]
     let seed: UInt64
 
-    init(stage: Stage, caseCount: Int, seed: UInt64) async throws {
+    init(stage: BenchDirectory, caseCount: Int, seed: UInt64) async throws {
         self.stage = stage
         self.seed = seed
-        cases = try await OwnedCase.make(caseCount, on: stage)
+        cases = try await AssignedCase.make(caseCount, on: stage)
     }
 
     func worker(_ index: Int) -> Worker {
@@ -26,11 +26,11 @@ struct ReadWorkload: Workload {
         for worker in workers {
             for finding in worker.wrong { audit.fail(finding) }
         }
-        let audits = try await inParallel(cases.count, inFlight: OwnedCase.inFlight) { index in
+        let audits = try await inParallel(cases.count, inFlight: AssignedCase.inFlight) { index in
             let known = cases[index]
             let record = try await stage.client(index).cases.get(
                 known.id,
-                options: known.owner.call
+                options: known.assignee.call
             )
             var audit = Audit()
             audit.check(known.id, stored: [], lines: [], run: stage.run, payloadBytes: 0)
@@ -55,7 +55,7 @@ struct ReadWorkload: Workload {
             let client = load.stage.client(index)
             do throws(CaseClientError) {
                 let record = try await meter.time { () async throws(CaseClientError) in
-                    try await client.cases.get(known.id, options: known.owner.call)
+                    try await client.cases.get(known.id, options: known.assignee.call)
                 }
                 meter.rounds += 1
                 let isRight = record.id == known.id && record.title == known.title

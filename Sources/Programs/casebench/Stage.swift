@@ -2,7 +2,7 @@ import CaseClient
 
 /// The directory entries that a run needs: a team, a queue, and agents and requesters with tokens.
 /// Their names include the run's name, so that runs don't collide.
-struct Stage: Sendable {
+struct BenchDirectory: Sendable {
     /// An agent or requester, with their token.
     struct Actor: Sendable {
         let name: String
@@ -28,10 +28,10 @@ struct Stage: Sendable {
         clients: [CaseClient],
         agents agentCount: Int,
         requesters requesterCount: Int
-    ) async throws -> Stage {
+    ) async throws -> BenchDirectory {
         precondition(!clients.isEmpty && agentCount > 0)
         let client = clients[0]
-        // Raise the rate limits, because a few principals generate the load of many users.
+        // Raise the rate limits, because a few users generate the load of many users.
         for rate in ["staff-rate", "requester-rate", "requester-budget"] {
             try await client.cluster.setSetting(rate, to: "1000000")
         }
@@ -44,23 +44,23 @@ struct Stage: Sendable {
             }
         )
         let agents = try await inParallel(agentCount, inFlight: inFlight) { index in
-            let principal = Principal.with {
+            let user = User.with {
                 $0.name = "bench-\(run)-agent-\(index)"
                 $0.role = .agent
                 $0.teams = [team]
-                $0.maximum = 1_000
+                $0.caseLimit = 1_000
             }
-            return try await enter(principal, client)
+            return try await enter(user, client)
         }
         let requesters = try await inParallel(requesterCount, inFlight: inFlight) { index in
-            let principal = Principal.with {
+            let user = User.with {
                 $0.name = "bench-\(run)-requester-\(index)"
                 $0.role = .requester
-                $0.addresses = ["bench-\(run)-\(index)@example.com"]
+                $0.emails = ["bench-\(run)-\(index)@example.com"]
             }
-            return try await enter(principal, client)
+            return try await enter(user, client)
         }
-        let stage = Stage(
+        let stage = BenchDirectory(
             run: run,
             queue: team,
             clients: clients,
@@ -74,10 +74,10 @@ struct Stage: Sendable {
     /// Returns the client that a worker uses.
     func client(_ worker: Int) -> CaseClient { clients[worker % clients.count] }
 
-    static func enter(_ principal: Principal, _ client: CaseClient) async throws -> Actor {
-        try await client.directory.put(principal)
-        let token = try await client.directory.issueToken(for: principal.name, lifetime: "1d")
-        return Actor(name: principal.name, token: token.secret)
+    static func enter(_ user: User, _ client: CaseClient) async throws -> Actor {
+        try await client.directory.put(user)
+        let token = try await client.directory.issueToken(for: user.name, lifetime: "1d")
+        return Actor(name: user.name, token: token.secret)
     }
 
     /// Waits until every node that this run uses knows the newest tokens. Directory changes reach

@@ -46,7 +46,7 @@ struct SuggestLoad: AsyncParsableCommand {
     private func measure(_ client: CaseClient) async throws -> Bool {
         _ = try await client.cluster.setSetting("staff-rate", to: "1000000")
         let before = Int64(try await client.cluster.load().residentBytes)
-        for number in 0..<articles { try await client.knowledge.put(article(number)) }
+        for number in 0..<articles { try await client.articles.put(article(number)) }
         var isRight = true
         for probe in [
             probe("the first question after the import", client, around: 0, count: 1, limit: nil),
@@ -72,7 +72,7 @@ struct SuggestLoad: AsyncParsableCommand {
 
     private func article(_ number: Int) -> Article {
         .with {
-            ($0.name, $0.title, $0.isPublic) = ("bench-\(number)", Self.title(number), true)
+            ($0.slug, $0.title, $0.public) = ("bench-\(number)", Self.title(number), true)
             $0.text = Self.text(bytes: bytes, seed: number)
         }
     }
@@ -92,7 +92,7 @@ struct SuggestLoad: AsyncParsableCommand {
                 let found = try await client.assistant.suggest(.with { $0.text = text })
                 // The other words of an email rightly match other articles as well.
                 return around > 0
-                    ? found.articles.count > 0 : found.articles.first?.id == "bench-\(number)"
+                    ? found.articles.count > 0 : found.articles.first?.slug == "bench-\(number)"
             }
         }
         return Probe(name: name, limitMs: limit, variants: variants)

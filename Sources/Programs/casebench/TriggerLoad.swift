@@ -37,7 +37,12 @@ struct TriggerLoad: AsyncParsableCommand {
         let clients = try target.clients()
         do {
             let run = String(UInt32.random(in: 0 ... .max), radix: 36)
-            let stage = try await Stage.set(run: run, clients: clients, agents: 1, requesters: 0)
+            let stage = try await BenchDirectory.set(
+                run: run,
+                clients: clients,
+                agents: 1,
+                requesters: 0
+            )
             let isRight = try await measure(stage)
             for client in clients { await client.shutdown() }
             guard isRight else { throw ExitCode(1) }
@@ -46,7 +51,7 @@ struct TriggerLoad: AsyncParsableCommand {
         }
     }
 
-    private func measure(_ stage: Stage) async throws -> Bool {
+    private func measure(_ stage: BenchDirectory) async throws -> Bool {
         let client = stage.client(0)
         for old in try await client.triggers.list() {
             try await client.triggers.remove(old.name)
@@ -62,9 +67,9 @@ struct TriggerLoad: AsyncParsableCommand {
                 let number = turn % Self.triggerCount
                 let mail = email(for: number, id: "\(stage.run).\(round).\(turn)")
                 let start = ContinuousClock.now
-                let made = try await client.intake.submit(.mail(mail), queue: stage.queue)
+                let made = try await client.intake.submit(.email(mail), queue: stage.queue)
                 times[round % 2].append(.now - start)
-                let id = try CaseID(checking: made.caseIDText)
+                let id = try CaseID(checking: made.idText)
                 let tags = try await client.cases.get(id, options: stage.agents[0].call).tags
                 guard tags != (isOn ? ["t\(number)"] : []) else { continue }
                 BenchOptions.say("wrong tags on \(id): \(tags)")

@@ -8,7 +8,7 @@ protocol Workload: Sendable {
     static var name: String { get }
 
     /// The clients and directory entries that all workers share.
-    var stage: Stage { get }
+    var stage: BenchDirectory { get }
 
     /// Creates a worker, which is reused for all rounds.
     func worker(_ index: Int) -> Worker
@@ -31,7 +31,7 @@ extension Journal.Outcome {
 
 /// Reads cases back and compares them with the workers' records of what they sent.
 struct Auditor: Sendable {
-    let stage: Stage
+    let stage: BenchDirectory
     let payloadBytes: Int
 
     /// The number of cases read back concurrently.
@@ -41,7 +41,7 @@ struct Auditor: Sendable {
     /// on the case.
     func run(
         _ journals: [Journal],
-        reader: @escaping @Sendable (CaseID) -> Stage.Actor,
+        reader: @escaping @Sendable (CaseID) -> BenchDirectory.Actor,
         also: @escaping @Sendable (Case, inout Audit) -> Void = { _, _ in }
     ) async throws -> Audit {
         var byCase: [CaseID: [Journal.Line]] = [:]
@@ -55,7 +55,7 @@ struct Auditor: Sendable {
             let call = reader(caseID).call
             var stored: [Audit.Stored] = []
             for try await entry in client.cases.entries(of: caseID, options: call) {
-                guard entry.kind == .created || entry.kind == .comment else { continue }
+                guard entry.kind == .created || entry.kind == .reply else { continue }
                 stored.append(
                     Audit.Stored(number: entry.number, version: entry.version, text: entry.text)
                 )

@@ -97,7 +97,7 @@ struct CaseNodeCommand: AsyncParsableCommand {
             // Services stop in reverse order. The web UI must stop first because it depends on the
             // node.
             let group = ServiceGroup(
-                services: [GreetingNode(node: node, greeting: greeting)]
+                services: [AnnouncingNode(node: node, greeting: greeting)]
                     + [console].compactMap { $0 },
                 gracefulShutdownSignals: [.sigterm, .sigint]
                     + (readerToken == nil ? [] : [.sighup]),
@@ -158,7 +158,7 @@ struct CaseNodeCommand: AsyncParsableCommand {
         _ node: Node,
         _ configuration: NodeConfiguration
     ) -> String {
-        let address = configuration.settings["desk-address"] ?? desk.address
+        let address = configuration.settings["public-url"] ?? desk.address
         return address + (node.setupSecret.map { "/setup#\($0)" } ?? "")
     }
 
@@ -178,7 +178,7 @@ struct CaseNodeCommand: AsyncParsableCommand {
 
 /// Runs the node, and prints the startup message only after the signal handlers are installed. A
 /// script may send SIGTERM as soon as it sees the message.
-private struct GreetingNode: Service {
+private struct AnnouncingNode: Service {
     let node: Node
     let greeting: String
 

@@ -17,7 +17,7 @@ struct NodeFlags: ParsableArguments {
     @Option(help: NodeFlags.help("console-listen-host")) var consoleListenHost: String?
     @Option(help: NodeFlags.help("console-listen-port")) var consoleListenPort: String?
     @Flag(help: NodeFlags.help("console-plaintext")) var consolePlaintext = false
-    @Option(help: NodeFlags.help("desk-address")) var deskAddress: String?
+    @Option(help: NodeFlags.help("public-url")) var publicURL: String?
     @Option(help: NodeFlags.help("trusted-proxies")) var trustedProxies: String?
     @Flag(help: NodeFlags.help("plaintext")) var plaintext = false
     @Option(help: NodeFlags.help("certificate")) var certificate: String?
@@ -25,7 +25,7 @@ struct NodeFlags: ParsableArguments {
     @Option(help: NodeFlags.help("certificate-hosts")) var certificateHosts: String?
     @Option(help: NodeFlags.help("client-roots")) var clientRoots: String?
     @Option(help: NodeFlags.help("shards")) var shards: String?
-    @Option(help: NodeFlags.help("mail-secret-file")) var mailSecretFile: String?
+    @Option(help: NodeFlags.help("email-secret-file")) var emailSecretFile: String?
     @Option(help: NodeFlags.help("peers")) var peers: String?
     @Option(help: NodeFlags.help("cluster-secret-file")) var clusterSecretFile: String?
     @Flag(help: NodeFlags.help("bootstrap")) var bootstrap = false

@@ -42,8 +42,8 @@ extension [any BackupSource] {
 extension BackupSource {
     /// Returns the entries after `index` through `last`, limited to `BackupLimits.segmentBytes`.
     /// Returns an empty array if the log no longer has them.
-    func entries(after index: LogIndex, through last: LogIndex) throws -> [Entry] {
-        let page = Mutex<[Entry]?>(nil)
+    func entries(after index: LogIndex, through last: LogIndex) throws -> [LogEntry] {
+        let page = Mutex<[LogEntry]?>(nil)
         let done = DispatchSemaphore(value: 0)
         inspectLog { log in
             page.withLock {

@@ -253,7 +253,7 @@ package struct Restorer: Sendable {
                 )
             )
             return zip((run.after.rawValue + 1)..., run.entries).map {
-                Entry(term: $1.term, index: LogIndex($0), payload: $1.command)
+                LogEntry(term: $1.term, index: LogIndex($0), payload: $1.command)
             }
         }
     }
@@ -263,7 +263,7 @@ package struct Restorer: Sendable {
     package static func replay(
         _ group: GroupID,
         at location: StoreLocation,
-        next: (LogIndex) throws -> [Entry]?
+        next: (LogIndex) throws -> [LogEntry]?
     ) throws {
         func run(_ machine: some StoredMachine) throws {
             var (index, bytes) = ((machine as any MachineFile).applied.index, 0)

@@ -206,7 +206,7 @@ package final class Node: Service, Sendable {
                 load: { [health = operations.health] in try await health.sources?.load() },
                 logger: parts.logger
             ),
-            mailSecretPath: configuration.mailSecretPath,
+            mailSecretPath: configuration.emailSecretPath,
             scratchPath: parts.directory.scratchPath,
             rescue: RescueStorage(parts.directory) { admission?.secret },
             machineProblems: { parts.machineProblems },

@@ -20,7 +20,7 @@ package final class Features: Sendable {
         CasesService.name, IntakeService.name, DirectoryService.name, ClusterService.name,
         MailboxService.name, TriggerService.name, BackupService.name, AccessService.name,
         VisitorService.name,
-        CustomerService.name, HelpService.name, ArticleService.name, SuggestionService.name,
+        CustomerService.name, HelpCenterService.name, ArticleService.name, SuggestionService.name,
         AssistantReportService.name, WebhookService.name,
     ]
 
@@ -78,7 +78,7 @@ package final class Features: Sendable {
         SuggestionService(cases: cases).register(in: &router)
         jobs.append { await context.articleIndex.run(context) }
 
-        HelpService(context: context).register(in: &router)
+        HelpCenterService(context: context).register(in: &router)
 
         let chats = ChatHints(context: context)
         chats.register(in: &router, cases)
@@ -88,14 +88,14 @@ package final class Features: Sendable {
 
         let directory = DirectoryService(context: context, assignments: assignments)
         directory.register(in: &router)
-        ChangesService(context: context, directory: directory).register(in: &router)
+        AuditLogService(context: context, directory: directory).register(in: &router)
         WidgetService(directory: directory).register(in: &router)
         BlockedSenderService(directory: directory).register(in: &router)
 
         let desk = DeskService(cases: cases, directory: directory, hints: chats)
         router.unary(CasesMethods.desk, calling: desk.answer)
 
-        let absent = AbsentOwners(
+        let absent = AbsentAssignees(
             context.shards,
             presence: context.presence,
             clock: context.clock,
@@ -111,7 +111,7 @@ package final class Features: Sendable {
             absent.stop()
         }
 
-        let rules = ServiceRules(context: context, log: log)
+        let rules = QueueRuleSync(context: context, log: log)
         jobs.append { await rules.run() }
 
         let intake = IntakeService(context: context)
@@ -124,7 +124,7 @@ package final class Features: Sendable {
 
         let accounts = MailAccounts(context, relaySecretPath: mailSecretPath)
         let sentCopies = SentCopies(accounts: accounts, log: log)
-        let mail = MailSender(
+        let mail = EmailSender(
             context: context,
             accounts: accounts,
             sentCopies: sentCopies,
@@ -132,7 +132,7 @@ package final class Features: Sendable {
             metrics: metrics,
             logger: logger
         )
-        MailService(cases: cases).register(in: &router)
+        OutboxService(cases: cases).register(in: &router)
         jobs.append {
             mail.start()
             async let filing: Void = sentCopies.run()
@@ -156,9 +156,10 @@ package final class Features: Sendable {
         jobs.append { await context.articleVectors.run(context, endpoints) }
 
         AccessService(accounts: accounts, log: log).register(in: &router)
-        VisitorService(accounts: accounts, outlooks: ChatOutlooks(assignments)).register(
-            in: &router
-        )
+        VisitorService(accounts: accounts, availability: ChatAvailabilityCache(assignments))
+            .register(
+                in: &router
+            )
 
         let mailboxes = MailboxReaders(
             accounts: accounts,
@@ -210,7 +211,11 @@ package final class Features: Sendable {
         // The calls below carry whole mails and files.
         router.messageBytesMax = Self.contactBytesMax
         intake.register(in: &router)
-        context.serve(&router, CasesMethods.upload, FilesService(cases: cases).upload)
+        context.serve(
+            &router,
+            CasesMethods.uploadAttachment,
+            AttachmentService(cases: cases).upload
+        )
 
         listeners = [watch, mail, assistant, webhooks, context.suspectShards]
         self.jobs = jobs

@@ -74,7 +74,7 @@ static inode *by_descriptor[descriptors_max];
 static char is_synchronous[descriptors_max];
 static char root[PATH_MAX];
 static size_t root_length;
-static pid_t owner;
+static pid_t assignee;
 
 #define REAL(type, name, ...) \
     static type (*real_##name)(__VA_ARGS__); \
@@ -139,7 +139,7 @@ static pthread_once_t once = PTHREAD_ONCE_INIT;
 
 static void start_once(void) {
     resolve_all();
-    owner = (pid_t)syscall(SYS_getpid);
+    assignee = (pid_t)syscall(SYS_getpid);
     const char *wanted = getenv("UNSYNCED_ROOT");
     if (!wanted || !*wanted) return;
     if (!realpath(wanted, root)) fail("UNSYNCED_ROOT is not there");
@@ -309,7 +309,7 @@ static int hand_over_locked(inode *i) {
 }
 
 static void hand_over_all(void) {
-    if ((pid_t)syscall(SYS_getpid) != owner) return;
+    if ((pid_t)syscall(SYS_getpid) != assignee) return;
     pthread_mutex_lock(&table_lock);
     for (inode *i = inodes; i; i = i->next)
         if (!i->is_unlinked) hand_over_locked(i);

@@ -94,7 +94,7 @@ import Testing
             }
             check(try await office.shown(id), is: before)
 
-            let kim = try await node.add("kim", .requester) { $0.addresses = ["kim@kund.example"] }
+            let kim = try await node.add("kim", .requester) { $0.emails = ["kim@kund.example"] }
             let macro: JSON = ["case_id": "\(id)", "macro": ["name": "Move"]]
             check(try await node.send("Cases/Execute", macro.bytes, as: kim).status, is: 403)
         }
@@ -197,7 +197,7 @@ import Testing
             let moved = try await node.call("Cases/ReassignAll", request, as: office.sam)
             check(Set(moved["results"].having("outcome", "done").texts("id")).isSuperset(of: ids))
             for id in ids { check(try await office.shown(id)["assignee"], is: "sam") }
-            check(try await office.eva.directory.me().takesCases, is: false)
+            check(try await office.eva.directory.me().available, is: false)
         }
     }
 

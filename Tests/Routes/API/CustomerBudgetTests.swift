@@ -70,7 +70,7 @@ import Testing
             var counts: [Int] = []
             for tag in ["one", "two"] {
                 let made = try await node.ctl(
-                    "case create --message Hi --send --requester-address eve+\(tag)@kund.example",
+                    "case create --text Hi --send --requester-email eve+\(tag)@kund.example",
                     as: office.sam
                 )
                 let email = try await outbox.email { $0.recipient == "eve+\(tag)@kund.example" }

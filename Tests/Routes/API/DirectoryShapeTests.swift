@@ -119,7 +119,7 @@ import Testing
                 .filter { $0[kind.nameKey].text.hasPrefix("x-") }
         }
         func names() async throws -> [JSON] { try await items().map { $0[kind.nameKey] } }
-        func events() async throws -> UInt64 { try await boss.directory.verifyChanges().count }
+        func events() async throws -> UInt64 { try await boss.directory.verifyAuditLog().count }
 
         for letter in ["a", "b", "c"] {
             try await node.call(kind.put, kind.request(letter, ["create_only": true]), as: boss)
@@ -212,7 +212,7 @@ import Testing
             try await node.ctl("team set default --rename other", refuses: "display_name")
             check(try await client.webhooks.list().map(\.name), is: ["c"])
             check(try await client.webhooks.secret(of: "c"), is: secret)
-            check(try await client.directory.replies().map(\.text), is: ["Thanks"])
+            check(try await client.directory.savedReplies().map(\.text), is: ["Thanks"])
             check(try await Trigger.named("u", on: client)?.acknowledgement, is: "c")
         }
     }

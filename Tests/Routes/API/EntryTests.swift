@@ -16,14 +16,16 @@ import Testing
     }
 
     private func addAnn(_ node: TestNode) async throws -> CaseClient {
-        try await node.add("ann", .requester) { $0.addresses = ["ann@kund.example"] }
+        try await node.add("ann", .requester) { $0.emails = ["ann@kund.example"] }
     }
 
     @Test func everyMessageNamesItsAuthorAndCustomersLearnNothingInternal() async throws {
         try await withCentre { centre, node in
             _ = try await node.openOutbox()
-            try await node.ctl("queue set default --address help@example.com --acknowledge")
-            try await node.set("trusted-mail-server", to: "mx.example.com")
+            try await node.ctl(
+                "queue set default --address help@example.com --send-acknowledgement"
+            )
+            try await node.set("trusted-email-server", to: "mx.example.com")
             let ann = try await addAnn(node)
             let eva = try await node.add("eva", .supervisor) {
                 ($0.displayName, $0.email) = ("Eva Lind", "eva@staff.example")

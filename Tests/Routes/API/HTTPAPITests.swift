@@ -155,7 +155,7 @@ import WebPages
             )
             let chunks = [#"{"widget": "shop", "text": "Hi", "#, #""key": "\#(UUID())"}"#, ""]
             let body = chunks.map { "\(String($0.count, radix: 16))\r\n\($0)\r\n" }.joined()
-            let begun = try await connect("Visitors/Begin", body, "Transfer-Encoding", "chunked")
+            let begun = try await connect("Visitors/Start", body, "Transfer-Encoding", "chunked")
             try await begun.end()
             check(begun.status, is: 200)
             let chat = try JSON(parsing: begun.text.match(#"\{.*\}"#))
@@ -163,7 +163,7 @@ import WebPages
 
             let content = JSON.string(Data(repeating: 97, count: 1_000_000).base64EncodedString())
             let file = try await node.call(
-                "Cases/Upload",
+                "Cases/UploadAttachment",
                 ["case_id": id, "file_name": "a.txt", "content": content],
                 as: visitor
             )
@@ -177,9 +177,10 @@ import WebPages
             )
             let read: JSON = ["case_id": id, "entry": entry["number"], "attachment": 1]
             check(
-                try await node.call("Cases/GetFile", read, as: visitor).members.values.contains(
-                    content
-                )
+                try await node.call("Cases/GetAttachment", read, as: visitor).members.values
+                    .contains(
+                        content
+                    )
             )
 
             var unread: [RawConnection] = []
@@ -187,7 +188,7 @@ import WebPages
             while try await unread.last?.awaitStatus() != 429, unread.count < 40 {
                 unread.append(
                     try await connect(
-                        "Cases/GetFile",
+                        "Cases/GetAttachment",
                         read.text,
                         "Authorization",
                         "Bearer \(visitor.token)",
@@ -199,14 +200,15 @@ import WebPages
             let bomb = try require(gzip(Array(repeating: UInt8(ascii: "["), count: 1_000_000)))
             var status = 0
             for _ in 0..<600 where status != 429 {
-                status = try await node.send("Visitors/Begin", bomb, as: nil, headers: packed)
+                status = try await node.send("Visitors/Start", bomb, as: nil, headers: packed)
                     .status
             }
             check(status, is: 429)
             check(
-                try await node.call("Cases/GetFile", read, as: centre.sam).members.values.contains(
-                    content
-                )
+                try await node.call("Cases/GetAttachment", read, as: centre.sam).members.values
+                    .contains(
+                        content
+                    )
             )
         }
     }
@@ -218,7 +220,10 @@ import WebPages
                 "case_id": .string(try await centre.create()), "file_name": "film.mp4",
                 "content": content,
             ]
-            check(try await node.call("Cases/Upload", upload, as: centre.sam)["token"] != .null)
+            check(
+                try await node.call("Cases/UploadAttachment", upload, as: centre.sam)["token"]
+                    != .null
+            )
         }
     }
 }

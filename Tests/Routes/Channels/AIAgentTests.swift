@@ -8,7 +8,7 @@ import Testing
 
 private struct Text {
     let name: String, title: String, text: String, question: String
-    var switches = "--public --automatic"
+    var switches = "--public --ai-approved"
 }
 
 private let fuse = Text(
@@ -70,9 +70,9 @@ private struct Turn: Equatable {
             try await node.ctl("queue set default --sla-target 'first_response 1h'")
             let outbox = try await node.openOutbox()
             let settings = [
-                "desk-address": "https://desk.example.com", "ai-chat-wait": "1m",
+                "public-url": "https://desk.example.com", "ai-chat-wait": "1m",
                 "visitor-cases": "300", "chat-email-delay": "1h",
-                "trusted-mail-server": "mx.example.com", "requester-rate": "100000",
+                "trusted-email-server": "mx.example.com", "requester-rate": "100000",
                 "staff-rate": "100000", "requester-budget": "1000",
             ]
             for (name, value) in settings { try await node.set(name, to: value) }
@@ -100,11 +100,11 @@ private struct Turn: Equatable {
             _ = try email.html.match(#"/help/fuse"[^>]*>Change a fuse</a>"#)
             let shown = try await centre.show(id)
             check(shown["status"], is: "new")
-            check(shown["answer_due"] != .null, "its SLA runs")
+            check(shown["response_due_at"] != .null, "its SLA runs")
 
             let eva = try await node.add("eva")
             try await node.ctl("agent presence available", as: eva)
-            try await until("it is assigned") { try await centre.show(id)["owner"] == "eva" }
+            try await until("it is assigned") { try await centre.show(id)["assignee"] == "eva" }
             let desk = try await node.signIn("eva")
             try await desk.visit("/desk/mine/\(id)")
             desk.see("offering “\(fuse.title)”", in: "#log")
@@ -128,7 +128,7 @@ private struct Turn: Equatable {
             check(try await centre.show(followUp)["title"], is: shown["title"])
 
             // With acknowledgements on, there is still one email.
-            try await node.ctl("queue set default --acknowledge")
+            try await node.ctl("queue set default --send-acknowledgement")
             _ = try await centre.ask("bo", dark)
             check(
                 try await outbox.email { $0.recipient == "bo@kund.example" }.text,
@@ -154,7 +154,7 @@ private struct Turn: Equatable {
 
             let form: JSON = ["form": true, "address": "victim@else.example"]
             silent.append(try await node.beginChat(dark, form).id)
-            try await node.set("automatic-mails", to: "1")
+            try await node.set("automatic-emails", to: "1")
             _ = try await centre.ask("loop", dark)
             check(try await outbox.email { _ in true }.recipient, is: "loop@kund.example")
             silent.append(try await centre.ask("loop", dark))
@@ -182,7 +182,7 @@ private struct Turn: Equatable {
             for title in [parcel.title, returns.title] { check(titles, has: title) }
             let again = try require(await centre.say("Thanks, that helped!", in: chat).sent.last)
             check(again, has: "Did that help")
-            check(try await centre.get(chat.id)["owner"], is: "AI agent")
+            check(try await centre.get(chat.id)["assignee"], is: "AI agent")
             check(try await centre.say(dark, in: chat).sent.last ?? "", has: fuse.title)
             check(try await centre.say(parcel.question, in: chat).reason, is: "tried_twice")
             for part in [dark, fuse.title] { check(try await centre.summary(chat.id), has: part) }
@@ -196,7 +196,7 @@ private struct Turn: Equatable {
             try await node.ctl("chat helped", as: helped.visitor)
             check(try await centre.show(helped.id)["status"], is: "closed")
             let thanked = try await helped.visitor.visitors.send("Thanks!")
-            check("\(thanked.caseIDText) \(thanked.version)", is: "\(helped.id) 0")
+            check("\(thanked.idText) \(thanked.version)", is: "\(helped.id) 0")
             check(try await centre.show(helped.id)["links"], is: [])
             try await node.ctl("chat person", as: asking.visitor)
             check(try await centre.turn(asking.id).reason, is: "asked_for_person")
@@ -205,11 +205,11 @@ private struct Turn: Equatable {
             check(try await centre.history(asking.id).text, lacks: "dark")
 
             // An ordinary agent gets what is escalated, and may take what is not.
-            let eva = try await node.add("eva") { $0.maximum = 50 }
+            let eva = try await node.add("eva") { $0.caseLimit = 50 }
             let (taken, left) = try await (node.beginChat(dark).id, node.beginChat(dark).id)
             for id in [taken, left] { check(try await centre.turn(id).reason, is: "") }
             for id in [taken, chat.id] { try await node.ctl("case assign-to-me \(id)", as: eva) }
-            let kept = try await centre.ctl("case list --owner 'AI agent' --status open")
+            let kept = try await centre.ctl("case list --assignee 'AI agent' --status open")
             check(kept.texts("id"), is: [left])
             try await node.ctl("queue set default --no-ai-agent")
             try await until("its cases go to people") {
@@ -239,13 +239,13 @@ private struct Turn: Equatable {
 
     @Test func twoMinutesOfSilenceGiveEveryAIAgentsCaseToPeople() async throws {
         try await withAgent { centre, node, _ in
-            try await node.ctl("queue set default --ai-sends-unseen")
+            try await node.ctl("queue set default --ai-auto-reply")
             let robot = try await node.add("robot", .aiAgent) { $0.queues = ["default"] }
             let (crashed, answered) = try await (centre.create(), centre.create())
             try await node.ctl("case assign-to-me \(crashed)", as: robot)
-            try await node.ctl("case comment \(answered) 'Restart it.'", as: robot)
+            try await node.ctl("case reply \(answered) 'Restart it.'", as: robot)
             let chat = try await node.beginChat(unclear)
-            let due = try await centre.show(chat.id)["answer_due"]
+            let due = try await centre.show(chat.id)["response_due_at"]
             check(due != .null, "the SLA runs from the first line")
             check(try await centre.turn(chat.id).reason, is: "")
             node.advance(by: .seconds(121))
@@ -254,9 +254,9 @@ private struct Turn: Equatable {
                 try await until("the case goes to people") {
                     try await centre.show(id)["status"].text == status
                 }
-                check(try await centre.show(id)["answer_due"] != .null, "its SLA runs")
+                check(try await centre.show(id)["response_due_at"] != .null, "its SLA runs")
             }
-            check(try await centre.show(chat.id)["answer_due"], is: due)
+            check(try await centre.show(chat.id)["response_due_at"], is: due)
             check(try await centre.summary(chat.id), has: parcel.title)
             // The visitor was only reading.
             try await node.ctl("chat helped", as: chat.visitor)
@@ -344,7 +344,7 @@ private struct Turn: Equatable {
         let paths = Locked<[String]>([])
         let liar = try await startLiar(paths)
         try await withAgent { centre, node, outbox in
-            try await node.ctl("article change fuse --question", Self.wordy)
+            try await node.ctl("article set fuse --question", Self.wordy)
             for name in ["embedding-url", "model-url"] {
                 try await node.set(name, to: liar.url + "/v1")
             }
@@ -416,7 +416,7 @@ extension Centre {
 
     fileprivate func summary(_ id: String) async throws -> String {
         let entries = JSON.array(try await history(id).items.filter { $0["hand_over"] != .null })
-        check(entries.texts("staff_only"), is: ["true"])
+        check(entries.texts("internal"), is: ["true"])
         return entries[0]["text"].text
     }
 

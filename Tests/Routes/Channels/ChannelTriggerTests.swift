@@ -16,7 +16,7 @@ import Testing
                 Int(node.now.timeIntervalSince1970) / 86_400 % 7
             ]
             try await node.ctl(
-                "queue add night --team default --address night@example.com --hours '\(day) 08:00-09:00'"
+                "queue add night --team default --address night@example.com --business-hours '\(day) 08:00-09:00'"
             )
             try await body(centre, node)
         }
@@ -66,7 +66,7 @@ import Testing
             try await node.ctl("field add plan --choice Pro")
             try await node.ctl("queue set night --ai-agent")
             try await centre.ctl(
-                "article add lamp --title 'The lamp' --text 'Tighten the bulb.' --public --automatic"
+                "article add lamp --title 'The lamp' --text 'Tighten the bulb.' --public --ai-approved"
             )
             try await centre.ctl(
                 "trigger add Calls --channel call --queue night --priority low --tag call"
@@ -105,7 +105,7 @@ import Testing
                 check(try await values(id), is: ["night", "high", ["card"], ["plan": "Pro"]])
                 let entries = try await centre.history(id)
                 check(
-                    entries.having("field", "triggers").items.map { $0.pick("text", "staff_only") },
+                    entries.having("field", "triggers").items.map { $0.pick("text", "internal") },
                     is: [["Fraud\nCards", true]]
                 )
                 check(entries.having("new_value", "AI agent"), is: [])
@@ -137,7 +137,7 @@ import Testing
                 has: "triggers  Fraud, Cards"
             )
 
-            let ann = try await node.add("ann", .requester) { $0.addresses = [address.text] }
+            let ann = try await node.add("ann", .requester) { $0.emails = [address.text] }
             let own = try await node.ctl("case create", text, as: ann)[0]["id"].text
             check(try await values(own)[0], is: "night")
             check(try await centre.history(own, as: ann).text, lacks: "Fraud")
@@ -274,7 +274,9 @@ import Testing
     @Test func againstAnAutoresponderOneEmailLeaves() async throws {
         try await withNight { centre, node in
             let outbox = try await node.openOutbox()
-            try await node.ctl("queue set default --address help@example.com --acknowledge")
+            try await node.ctl(
+                "queue set default --address help@example.com --send-acknowledgement"
+            )
             try await centre.ctl(
                 "saved-reply set Outage 'Hello {customer}! We know about the outage.'"
             )

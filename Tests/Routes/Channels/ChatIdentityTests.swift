@@ -123,7 +123,7 @@ func siteJWT(_ key: String, _ claims: JSON = [:]) -> String {
             check(try await site.say("It works", in: anns), is: guest.id)
             let record = try await site.record(guest)
             check(!record.isUnverified && record.chat?.isLive == true)
-            check(record.requester.address, is: "ann.berg@example.com")
+            check(record.requester.email, is: "ann.berg@example.com")
             check(record.requester.name, is: "Ann Berg")
             let read = try await site.centre.history(guest.id, as: node.client(anns.token))
             check(read.texts("text").contains("No light"))
@@ -180,7 +180,7 @@ func siteJWT(_ key: String, _ claims: JSON = [:]) -> String {
             check(try await site.resume(site.ann) == nil)
             check(try await site.record(phone).status, is: .new)
             check(try await site.centre.history(next).texts("field").contains("chat.ended"))
-            try await site.centre.ctl("case comment \(next) Tomorrow")
+            try await site.centre.ctl("case reply \(next) Tomorrow")
             let email = try await outbox.email { $0.text.hasPrefix("Tomorrow") }
             check(email.recipient, is: "ann.berg@example.com")
 

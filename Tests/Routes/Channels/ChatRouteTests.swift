@@ -21,12 +21,12 @@ import Testing
 
             try node.directory.write("One lamp", to: "receipt.txt")
             let chat = try await node.ctl(
-                "chat begin shop Hi --identity \(siteJWT(key)) --attach receipt.txt",
+                "chat start shop Hi --identity \(siteJWT(key)) --attach receipt.txt",
                 as: node.client("none")
             )[0]
             let (id, visitor) = (chat["id"].text, node.client(chat["token"].text))
             try await node.ctl("chat send 'My lamp is broken'", as: visitor)
-            try await node.ctl("case comment \(id) 'We will send another.'", as: sam)
+            try await node.ctl("case reply \(id) 'We will send another.'", as: sam)
             let lines = try await node.ctl("chat show", as: visitor)
             check(lines.texts("text"), is: ["Hi", "My lamp is broken", "We will send another."])
             check(lines[0]["attachments"].texts("file_name"), is: ["receipt.txt"])
@@ -91,7 +91,7 @@ import Testing
                 group: MultiThreadedEventLoopGroup.singleton
             )
             let refusals = Locked("")
-            let calls = (0..<50).map { _ in client.stream(VisitorsMethods.begin.path) }
+            let calls = (0..<50).map { _ in client.stream(VisitorsMethods.start.path) }
             for call in calls {
                 call.writer.write(Array(Data(count: 60_000)))
                 call.messages.receive {

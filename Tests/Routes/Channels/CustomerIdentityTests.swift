@@ -20,7 +20,7 @@ import Testing
             let photo = (0..<5_000).reduce(into: Data()) { bytes, _ in bytes.append(pattern) }
             try photo.write(to: URL(filePath: node.directory.path + "/photo.bin"))
             let requester =
-                "--requester-name 'Quenby Åström' --requester-address \(home) --requester-phone '070-174 06 12'"
+                "--requester-name 'Quenby Åström' --requester-email \(home) --requester-phone '070-174 06 12'"
             let first = try await centre.ctl(
                 "case create 'The oven is cold' \(requester) --attach photo.bin"
             )[0]["id"].text
@@ -67,7 +67,7 @@ import Testing
                 "zyth ober": merged, "quenby.w": merged, "070-174 06 12": merged,
                 "bo e": "mailto:bo@example.com",
             ] {
-                check(try await centre.ctl("customer find '\(words)'").texts("id"), is: [id])
+                check(try await centre.ctl("customer search '\(words)'").texts("id"), is: [id])
             }
             try await customer("undo-merge \(home)")
             check(try await customer("show \(work)")["cases"].texts("id"), is: [second])
@@ -92,7 +92,7 @@ import Testing
             let exported = try require(
                 export["cases"].items.first { $0["case"]["id"].text == first }
             )
-            check(exported["entries"][0]["staff_only"], is: true)
+            check(exported["entries"][0]["internal"], is: true)
             check(exported["attachments"].texts("content") == [photo.base64EncodedString()])
 
             try await until("her words in Bo's case are indexed") {

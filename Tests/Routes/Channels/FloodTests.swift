@@ -53,25 +53,25 @@ import Testing
 
     @Test func anUnansweredChatLeavesTheTeamAvailableForTheNextEmail() async throws {
         try await withCentre { centre, node in
-            try await node.ctl("queue set default --offer-time 5s")
+            try await node.ctl("queue set default --accept-timeout 5s")
             let eva = try await node.add("eva")
             try await eva.directory.setPresence(.available)
             let chat = try await node.beginChat("hello").id
-            try await until("it rings") { try await centre.show(chat)["owner"] == "eva" }
+            try await until("it rings") { try await centre.show(chat)["assignee"] == "eva" }
             node.advance(by: .seconds(6))
             try await until("it is missed") { try await centre.show(chat)["status"] == "new" }
             let next = try await node.beginChat("hello again").id
-            try await until("the next rings") { try await centre.show(next)["owner"] == "eva" }
+            try await until("the next rings") { try await centre.show(next)["assignee"] == "eva" }
             let email = try await centre.email("No signal since noon.")
-            try await until("Eva gets it") { try await centre.show(email)["owner"] == "eva" }
-            check(try await eva.directory.me().takesCases)
+            try await until("Eva gets it") { try await centre.show(email)["assignee"] == "eva" }
+            check(try await eva.directory.me().available)
         }
     }
 
     @Test func aboveTheSharedLimitMessagesWaitUntilASupervisorHasReviewedThem() async throws {
         try await withCentre { centre, node in
             try await node.set("widget-cases", to: "2")
-            let eva = try await node.add("eva") { $0.maximum = 50 }
+            let eva = try await node.add("eva") { $0.caseLimit = 50 }
             check(try await flood(node), is: 30)
             try await eva.directory.setPresence(.available)
 
@@ -96,7 +96,7 @@ import Testing
 
             // Email goes on, and staff are told.
             let email = try await centre.email("No signal since noon.")
-            try await until("Eva gets it") { try await centre.show(email)["owner"] == "eva" }
+            try await until("Eva gets it") { try await centre.show(email)["assignee"] == "eva" }
             try await until("a problem") { try await problems(node).contains(.suspendedCases) }
             let admin = try await node.signIn("admin")
             admin.see("wait for review", in: "#problems")
@@ -106,7 +106,7 @@ import Testing
 
             // Ordinary trash is erased meanwhile.
             let junk = try await centre.create()
-            try await centre.ctl("case spam \(junk)")
+            try await centre.ctl("case mark-spam \(junk)")
             node.advance(by: .days(31))
             try await until("the spam is erased") {
                 try await centre.ctl("case list --status deleted --all").items.count == 30
@@ -123,9 +123,9 @@ import Testing
             check(try await centre.ctl("sender list").items.count, is: 1)
             check(try await node.post("/chat/shop/lines", line, headers: bearer).status, is: 200)
             try await eva.directory.setPresence(.available)
-            try await until("Eva gets it") { try await centre.show(letter)["owner"] == "eva" }
+            try await until("Eva gets it") { try await centre.show(letter)["assignee"] == "eva" }
 
-            for id in try await suspended(centre) { try await centre.ctl("case spam \(id)") }
+            for id in try await suspended(centre) { try await centre.ctl("case mark-spam \(id)") }
             check(try await suspended(centre), is: [])
             try await until("no problem") { try await !problems(node).contains(.suspendedCases) }
         }
@@ -155,7 +155,7 @@ import Testing
             check(waiting.count, is: 93)
 
             // A review makes room, and so does an admin.
-            try await centre.ctl("case spam \(require(waiting.first))")
+            try await centre.ctl("case mark-spam \(require(waiting.first))")
             try await until("there is room") {
                 try await form("It smokes too", from: Self.ann, to: node).status == 303
             }
@@ -172,7 +172,7 @@ import Testing
             try await centre.ctl("case close \(id) Done")
             let receipt = try await visitor.visitors.send("And now it smokes")
             check(receipt.suspended && !receipt.token.isEmpty)
-            check(try await suspended(centre), is: [receipt.caseIDText])
+            check(try await suspended(centre), is: [receipt.idText])
         }
     }
 }

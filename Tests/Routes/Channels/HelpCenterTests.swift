@@ -43,7 +43,7 @@ import Testing
             try await ann.visit("/help")
             ann.see("no articles yet")
             ann.see(no: "Contact us")
-            try await node.set("centre-name", to: "Lamp & Co")
+            try await node.set("company-name", to: "Lamp & Co")
             try await node.ctl("widget add shop")
             try await ann.visit("/form/shop")
             ann.see(0, of: "script")
@@ -99,7 +99,7 @@ import Testing
             try await elin.click("Alla artiklar")
             check(try elin.find("li").text, is: "Betala fakturan")
 
-            try await node.ctl("article change returns --no-public")
+            try await node.ctl("article set returns --no-public")
             try await ann.visit("/help/returns", status: 404)
             try await ann.visit("/help?q=return+a+lamp")
             check(ann.html, lacks: "/help/returns")

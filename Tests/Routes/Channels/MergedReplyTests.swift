@@ -27,7 +27,7 @@ import Testing
                 _ id: String,
                 _ words: String
             ) async throws -> (email: SentEmail, link: CaseClient) {
-                try await centre.ctl("case comment \(id) \(words)")
+                try await centre.ctl("case reply \(id) \(words)")
                 let email = try await outbox.email { $0.text.hasPrefix(words) }
                 return (email, node.client(try email.text.match(#"ccl_[\w-]+"#)))
             }
@@ -79,7 +79,7 @@ import Testing
             try node.directory.write("BENFILE", to: "photo.txt")
             for _ in 1...2 {
                 let receipt = try await node.ctl(
-                    "case comment \(bens) BEN3 --attach photo.txt --key once",
+                    "case reply \(bens) BEN3 --attach photo.txt --idempotency-key once",
                     as: toBen.link
                 )[0]
                 check(receipt.pick("id", "status"), is: [.string(bens), "closed"])
@@ -87,9 +87,9 @@ import Testing
             let withFile = try await comments().having("text", "BEN3")
             check(withFile.items.map { $0["author"]["email"].text }, is: ["ben@kund.example"])
             check(withFile[0]["attachments"].texts("size"), is: ["7"])
-            try await node.ctl("case comment \(twin) ANN5", as: toTwin.link)
+            try await node.ctl("case reply \(twin) ANN5", as: toTwin.link)
             try await node.ctl(
-                "case survey \(bens) --rating 1",
+                "case rate \(bens) --rating 1",
                 as: toBen.link,
                 refuses: "not possible"
             )
@@ -148,7 +148,7 @@ import Testing
             check(try await status(bens), is: "open")
 
             // A matter that has ended stays so, and a reply is not lost with its erased target.
-            try await centre.ctl("case close \(target) --notes Done")
+            try await centre.ctl("case close \(target) --text Done")
             try await centre.ctl("case erase \(target) --yes")
             let followUp = try await write("ANN6", "ann", answers: toTwin.email)
             check(

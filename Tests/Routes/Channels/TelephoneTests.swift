@@ -10,7 +10,7 @@ import Testing
             try await node.ctl("team add phones")
             try await node.ctl("queue add hotline --team phones --address \(Centre.number)")
             try await node.ctl(
-                "agent add eva --team phones --phone 201 --phone '08-465 004 01' --maximum 1"
+                "agent add eva --team phones --phone 201 --phone '08-465 004 01' --case-limit 1"
             )
             try await node.ctl("agent set sam --team phones --display-name 'Sam Berg'")
             let (eva, pbx) = try await (node.client(for: "eva"), node.add("pbx", .intake))
@@ -38,7 +38,7 @@ import Testing
             let first = try await tell("1", "newCall")["id"].text
             check(
                 try await node.ctl("case list --in-call", as: eva).items.map {
-                    $0.pick("title", "owner")
+                    $0.pick("title", "assignee")
                 },
                 is: [["Call from Ann Lind", .null]]
             )
@@ -51,13 +51,13 @@ import Testing
                 ["callerNumber": "sip:bo@example.org", "at": longAgo]
             )["id"].text
             try await until("the missed call is assigned") {
-                try await centre.get(lost)["owner"] == "eva"
+                try await centre.get(lost)["assignee"] == "eva"
             }
             check(
                 try await centre.show(lost).pick("title", "due_at"),
                 is: ["Missed call: bo", .null]
             )
-            check(try await centre.show(first)["owner"], is: .null)
+            check(try await centre.show(first)["assignee"], is: .null)
 
             try await tell("1", "hangup")
             check(try await tell("1", "hangup")["duplicate"], is: true)
@@ -76,7 +76,7 @@ import Testing
             ]
             check(try await tell("4", "answer", back)["id"].text, is: first)
             let calledBack = try await centre.show(first)
-            check(calledBack.pick("owner", "needs_call_back"), is: ["eva", false])
+            check(calledBack.pick("assignee", "needs_call_back"), is: ["eva", false])
             check(calledBack["first_response_at"] != .null)
             let colleague = back.merging(["dialledNumber": "202"])
             check(try await tell("5", "answer", colleague)["outcome"], is: "ignored")
@@ -91,9 +91,9 @@ import Testing
             let again = try await tell("7", "answer", ["answeringNumber": "299"])["id"].text
             let unowned = try await centre.show(again)
             check(again != first)
-            check([unowned["owner"], unowned["call"]["answering_number"]], is: [.null, "299"])
+            check([unowned["assignee"], unowned["call"]["answering_number"]], is: [.null, "299"])
             try await tell("7", "answer", ["agent": "Sam Berg"])
-            check(try await centre.get(again)["owner"], is: "sam")
+            check(try await centre.get(again)["assignee"], is: "sam")
             let whole: JSON = [
                 "callID": "7", "direction": "inbound", "dialledNumber": "\(Centre.number)",
                 "startedAt": longAgo, "transcript": "Hello.",
@@ -137,7 +137,7 @@ import Testing
             "dialledNumber": "\(Centre.number)", "startedAt": "2026-03-02T09:00:00Z",
         ]
         let record = usual.merging(fields)
-        return try await centre.sam.intake.submit(.call(record.bytes)).caseIDText
+        return try await centre.sam.intake.submit(.call(record.bytes)).idText
     }
 
     /// The same steps hold for the events of calls, and for whole records.
@@ -155,16 +155,16 @@ import Testing
             let email = try await centre.email("Please ring me.")
             check(try await call("1", out), is: email)
             let answered = try await centre.show(email)
-            check(answered.pick("title", "owner"), is: ["A question", "eva"])
+            check(answered.pick("title", "assignee"), is: ["A question", "eva"])
             check(answered["first_response_at"] != .null)
             check(try await call("2", ["agent": "nils"]), is: email)
-            check(try await centre.show(email)["owner"], is: "eva")
+            check(try await centre.show(email)["assignee"], is: "eva")
             check(try await call("3", ["dialledNumber": "\(Self.billing)"]) != email)
 
             let second = try await centre.email("Another matter.")
             let own = try await call("4", out)
             check(![email, second].contains(own))
-            check(try await centre.show(own).pick("status", "owner"), is: ["open", "eva"])
+            check(try await centre.show(own).pick("status", "assignee"), is: ["open", "eva"])
         }
     }
 
@@ -196,7 +196,7 @@ import Testing
                 let time = JSON.string((node.now - 60 + Double(number)).ISO8601Format())
                 let fields = step.fields.merging(["at": time, "startedAt": time])
                 let id = try await submit("1", Self.kinds[kind].merging(fields), centre)
-                check(try await centre.show(id).pick("queue", "owner"), is: step.state)
+                check(try await centre.show(id).pick("queue", "assignee"), is: step.state)
                 cases.insert(id)
             }
             check(cases.count, is: 1)
@@ -233,7 +233,7 @@ import Testing
                 "dialledNumber": "0701740620",
             ]
             check(try await call("2", out) != email)
-            check(try await centre.show(email).pick("queue", "owner"), is: ["default", .null])
+            check(try await centre.show(email).pick("queue", "assignee"), is: ["default", .null])
 
             // A number that the case's own team has added takes the case along, there and back.
             try await node.ctl("\(add) +46701740621", as: node.client(for: "nils"))
@@ -264,11 +264,11 @@ import Testing
             try await staff(centre)
             try await node.ctl("agent add robot --role ai-agent --queue default --phone 400")
             let id = try await submit("1", ["event": "answer", "answeringNumber": "400"], centre)
-            check(try await centre.show(id)["owner"], is: "robot")
+            check(try await centre.show(id)["assignee"], is: "robot")
             try await submit("1", ["event": "hangup"], centre)
             node.advance(by: .seconds(150))
             try await until("people have the case") {
-                try await centre.show(id)["owner"] != "robot"
+                try await centre.show(id)["assignee"] != "robot"
             }
             check(
                 try await centre.show(id).pick("title", "needs_call_back", "first_response_at"),
@@ -344,7 +344,7 @@ import Testing
             ]
             let answer = try await post("/calls", json.text, ["Authorization": "Bearer \(token)"])
             check("\(answer.status) \(answer.text)", is: "200 {}")
-            check(try await filed(["77", "answered"])["owner"], is: "eva")
+            check(try await filed(["77", "answered"])["assignee"], is: "eva")
 
             let faults = [
                 "event:": "event=ring&callId=x", "callId:": "event=newCall",

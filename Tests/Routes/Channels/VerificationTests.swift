@@ -23,7 +23,7 @@ import Testing
 
         /// Replies, and returns the email to Cora. The Cc makes it an email at once, also in a chat.
         func reply(_ words: String, on id: String) async throws -> SentEmail {
-            try await centre.ctl("case comment \(id) \(words) --cc dan@kund.example")
+            try await centre.ctl("case reply \(id) \(words) --cc dan@kund.example")
             let address = VerificationTests.address
             return try await outbox.email { $0.text.hasPrefix(words) && $0.recipient == address }
         }
@@ -42,7 +42,7 @@ import Testing
     private func withScene(_ body: (Scene, Centre, TestNode) async throws -> Void) async throws {
         try await withCentre { centre, node in
             try await node.ctl("queue set default --address help@example.com")
-            let cora = try await node.add("cora", .requester) { $0.addresses = [Self.address] }
+            let cora = try await node.add("cora", .requester) { $0.emails = [Self.address] }
             let outbox = try await node.openOutbox()
             try await body(Scene(centre: centre, outbox: outbox, cora: cora), centre, node)
         }
@@ -110,7 +110,7 @@ import Testing
         try await withScene { scene, centre, node in
             let (hers, chat) = try await (scene.write("A door code?"), node.beginChat("Any news?"))
             try await centre.ctl(
-                "case update \(chat.id) --requester-name 'Cora Lind' --requester-address \(Self.address)"
+                "case update \(chat.id) --requester-name 'Cora Lind' --requester-email \(Self.address)"
             )
             try await node.ctl("chat send Thanks", as: chat.visitor)
             try await node.ctl(
@@ -126,7 +126,7 @@ import Testing
             check(seen, has: "SOON")
             for words in ["cora@", "Cora Lind", "dan@"] { check(seen, lacks: words) }
 
-            try await centre.ctl("case resolve \(chat.id) --message Done")
+            try await centre.ctl("case resolve \(chat.id) --text Done")
             let cora = Session(node)
             let link = try email.text.match(#"\S+/case#ccl_\S+"#)
             try await cora.open(link: link.replacing("/case#", with: "/case/fails#"))
@@ -157,7 +157,7 @@ import Testing
             for (words, id) in [("SOFA", form), ("LAMP", chat.id)] {
                 let email = try await scene.reply(words, on: id)
                 answers.append("In-Reply-To: \(email["Message-ID"])")
-                try await centre.ctl("case close \(id) --notes Done")
+                try await centre.ctl("case close \(id) --text Done")
             }
             let visitors = try await node.ctl("chat send Again", as: chat.visitor)[0]["id"].text
             check(try await scene.isUnverified(visitors))
@@ -174,7 +174,7 @@ import Testing
             let merge = "case merge \(hers) --into \(other)"
             try await node.ctl(merge, as: centre.sam, refuses: "Reply-To")
             check(try await scene.write("Not mine", subject: "Re: [Case \(other)]"), is: other)
-            check(try await centre.get(other)["answers_to"].text, is: Self.address)
+            check(try await centre.get(other)["reply_to"].text, is: Self.address)
         }
     }
 
@@ -194,7 +194,7 @@ import Testing
 
     @Test func anEmailThatTheMailServerHasNotProvedAddsNoCc() async throws {
         try await withScene { scene, centre, node in
-            try await node.set("trusted-mail-server", to: "mx.example.com")
+            try await node.set("trusted-email-server", to: "mx.example.com")
             let id = try await centre.email(
                 "A chair?",
                 from: Self.address,
@@ -216,7 +216,7 @@ import Testing
         try await withScene { scene, centre, node in
             let form = try await sendForm("A question", to: node)
             let link = try await scene.reply("FRIDAY", on: form).text.match(#"ccl_\S+"#)
-            try await node.ctl("case comment \(form) NOTMINE", as: node.client(link))
+            try await node.ctl("case reply \(form) NOTMINE", as: node.client(link))
             let later = try await scene.reply("SORRY", on: form)
             check(later.text, has: "NOTMINE")
             check(later.raw + later.text, lacks: "PILLS")
@@ -225,7 +225,7 @@ import Testing
 
     @Test func aForgedEmailAndAFormsMailerProveNothing() async throws {
         try await withScene { scene, centre, node in
-            try await node.set("trusted-mail-server", to: "mx.example.com")
+            try await node.set("trusted-email-server", to: "mx.example.com")
             let forged = try await scene.write(
                 "PILLS",
                 "Authentication-Results: mx.example.com; dmarc=fail header.from=kund.example",

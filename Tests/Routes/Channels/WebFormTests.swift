@@ -54,7 +54,9 @@ import Testing
 
     @Test func aVisitorWithoutScriptsKeepsARefusedTextAndGetsOneCase() async throws {
         try await withCentre { centre, node in
-            try await node.ctl("queue set default --address help@example.com --acknowledge")
+            try await node.ctl(
+                "queue set default --address help@example.com --send-acknowledgement"
+            )
             let (ann, outbox) = (Session(node), try await node.openOutbox())
             let text =
                 "The lamp <b>flickers</b>.\n\(String(repeating: "It began on Monday. ", count: 1_500))Help!"
@@ -98,8 +100,8 @@ import Testing
             let thanks = try require(await post("Sent again", to: node)["Location"])
             check(try await post("Sent again", to: node)["Location"], is: thanks)
 
-            try await centre.ctl("case take \(id)")
-            try await centre.ctl("case comment \(id) 'Tighten the bulb.'")
+            try await centre.ctl("case assign-to-me \(id)")
+            try await centre.ctl("case reply \(id) 'Tighten the bulb.'")
             let reply = try await outbox.email { $0.text.contains("Tighten the bulb.") }
             check(reply.text + reply.subject, lacks: "flickers")
             // A typed address gets no acknowledgement.
@@ -243,11 +245,11 @@ import Testing
                 .init(targets: [try require(RPCTarget(node.callAddress))]),
                 group: MultiThreadedEventLoopGroup.singleton
             )
-            let begin = BeginRequest.with {
-                ($0.widget, $0.key, $0.text) = ("shop", "\(UUID())", "Forged")
+            let begin = StartRequest.with {
+                ($0.widget, $0.idempotencyKey, $0.text) = ("shop", "\(UUID())", "Forged")
             }
             let call = RPCRequest(
-                VisitorsMethods.begin.path,
+                VisitorsMethods.start.path,
                 begin.encodedBytes,
                 metadata: ["x-forwarded-for": "192.0.2.1"],
                 deadline: .now() + TimeAmount(patience),

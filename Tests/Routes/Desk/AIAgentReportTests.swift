@@ -36,7 +36,7 @@ import Testing
                 ("bulb", "Change the bulb", bulb), ("invoice", "Your invoice", invoice),
             ] {
                 try await node.ctl(
-                    "article add \(name) --public --automatic --title",
+                    "article add \(name) --public --ai-approved --title",
                     title,
                     "--question",
                     question,

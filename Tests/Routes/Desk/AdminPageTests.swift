@@ -27,7 +27,7 @@ import Testing
             mia.see("The test arrived", in: "main [role=status]")
             receiver.answer { $0["type"] == "case.created" ? 500 : 200 }
             let id = try await node.ctl(
-                "case create Dark --requester-address ann+1@kund.example",
+                "case create Dark --requester-email ann+1@kund.example",
                 as: crm
             )[0]["id"].text
             try await node.ctl(

@@ -9,14 +9,14 @@ import Testing
         try await withOffice { office, node in
             let (eva, sam) = try await (node.signIn("eva"), node.signIn("sam"))
             let (name, path) = ("the-lamp-is-red", "/articles/the-lamp-is-red")
-            func stored() async throws -> Article { try await node.admin.knowledge.get(name) }
+            func stored() async throws -> Article { try await node.admin.articles.get(name) }
             try await eva.visit("/articles")
             let id = try await node.ctl(
-                "case create --title Red --requester-name Kim --requester-address kim@kund.example --as-owner",
+                "case create --title Red --requester-name Kim --requester-email kim@kund.example --assign-to-me",
                 "Why is\nit red? Kim",
                 as: office.eva
             )[0]["id"].text
-            try await node.ctl("case comment \(id) 'Change the **fuse**.'", as: office.eva)
+            try await node.ctl("case reply \(id) 'Change the **fuse**.'", as: office.eva)
             let reply = try await node.ctl("case history \(id)", as: office.eva).having(
                 "kind",
                 "comment"
@@ -41,12 +41,12 @@ import Testing
             try await sam.visit(path)
             try await eva.visit("\(path)/edit")
             try await node.ctl(
-                "article change \(name) --text 'Change the bulb.' --question 'It glows'",
+                "article set \(name) --text 'Change the bulb.' --question 'It glows'",
                 as: office.eva
             )
             try await sam.press("Public")
             sam.see("Somebody else changed this", in: "main")
-            check(try await !stored().isPublic)
+            check(try await !stored().public)
 
             try await eva.press(
                 "Save",
@@ -104,7 +104,7 @@ import Testing
                 var all: [String: [String: JSON]] = [:]
                 for name in try await node.ctl("article list").texts("name") {
                     all[name] = try await shown(name).members.filter {
-                        !["version", "changed_at"].contains($0.key)
+                        !["version", "updated_at"].contains($0.key)
                     }
                 }
                 return all
@@ -113,7 +113,7 @@ import Testing
             let topics =
                 "\u{FEFF}topic\ttext\r\nCard_lost?\t\"Lost\" it\r\n-\tHello\r\nfees\tWhy a fee?\r\nCard_lost?\tIt is gone\r\n"
             check(try await imported("-", topics), is: ["added": 2])
-            try await node.ctl("article change fees --question 'Too dear'", as: node.add("kim"))
+            try await node.ctl("article set fees --question 'Too dear'", as: node.add("kim"))
             check(try await imported("-", topics), is: ["unchanged": 2])
             check(
                 try await imported("- --public", "topic\ttext\nfees\tNone.\n"),
@@ -134,11 +134,11 @@ import Testing
                 refuses: "standard input:3: needs a topic"
             )
 
-            try await node.ctl("article change card_lost --text 'Nobody has read this.'")
+            try await node.ctl("article set card_lost --text 'Nobody has read this.'")
             try await node.ctl(
                 "article import - --public",
                 input: topics,
-                refuses: "casectl article change card_lost --public"
+                refuses: "casectl article set card_lost --public"
             )
             check(try await shown("card_lost")["public"], is: false)
 

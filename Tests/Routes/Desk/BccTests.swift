@@ -52,7 +52,7 @@ import Testing
             sam.see("Resolved", in: "#moves")
             sam.see("today", in: "#log .us strong")
 
-            try await node.ctl("requester add ann --address ann@kund.example")
+            try await node.ctl("requester add ann --email ann@kund.example")
             let ann = try await node.client(for: "ann")
             let history = try await node.ctl("case history \(id)", as: ann).text
             check(history, has: "We dig on Monday.")

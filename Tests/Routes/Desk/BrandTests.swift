@@ -19,7 +19,7 @@ import Testing
             check(set.pick("name", "color"), is: ["Tallvik", "#ffdd00"])
             let logo = set["logo"].text
 
-            try await node.ctl("case resolve \(id) --message 'A new bulb.'", as: office.eva)
+            try await node.ctl("case resolve \(id) --text 'A new bulb.'", as: office.eva)
             let reply = try await outbox.email { $0.text.contains("A new bulb.") }
             let holder = node.client(try reply.text.match(#"#(ccl_\S+)"#))
             for command in ["brand set --logo logo.gif", "brand set --color 000", "team add x"] {

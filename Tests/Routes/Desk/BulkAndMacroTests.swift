@@ -17,7 +17,7 @@ import Testing
             try await node.ctl("case close \(ids[0]) Duplicate", as: office.sam)
             try await node.set("staff-rate", to: "10")
             for _ in 1...2 {
-                let run = try await bulk("--note 'Same outage' --key one")
+                let run = try await bulk("--note 'Same outage' --idempotency-key one")
                 check(run.status, is: 2)
                 check(try run.lines.texts("id"), is: ids)
                 check(try run.lines.texts("outcome"), is: ["refused", "done", "done", "done"])
@@ -39,7 +39,7 @@ import Testing
         try await withOffice { office, node in
             try await node.ctl("queue add billing --team support")
             let sam = try await node.signIn("sam")
-            try await sam.visit("/settings/replies/new")
+            try await sam.visit("/settings/saved-replies/new")
             try await sam.submit([
                 "name": "Refund", "text": "It is on its way, {first_name}.", "priority": "high",
                 "queue": "billing", "status": "resolved", "add-tags": "refund, paid out",
@@ -98,11 +98,14 @@ import Testing
             for (number, run) in runs.enumerated() {
                 let words =
                     run.name == "assign" ? "reassign \(id) --to eva" : "macro \(id) \(run.name)"
-                let receipt = try await node.ctl("case \(words) --key run-\(number)", as: eva)[0]
+                let receipt = try await node.ctl(
+                    "case \(words) --idempotency-key run-\(number)",
+                    as: eva
+                )[0]
                 check(receipt.pick("status", "key"), is: [run.status, "run-\(number)"])
             }
             try await node.ctl(
-                "case macro \(id) Move --key late",
+                "case macro \(id) Move --idempotency-key late",
                 as: eva,
                 refuses: "not possible in status resolved"
             )
@@ -111,7 +114,7 @@ import Testing
             let history = try await node.ctl("case history \(id)", as: eva)
             for number in [0, 2, 4, 6] {
                 try await node.ctl(
-                    "case macro \(id) \(runs[number].name) --key run-\(number)",
+                    "case macro \(id) \(runs[number].name) --idempotency-key run-\(number)",
                     as: eva
                 )
             }

@@ -7,15 +7,15 @@ import Testing
 
 @Suite(.short) struct CaseListTests {
     private static let views = [
-        "mine", "waiting", "all", "due", "help", "bin", "solved", "owner.eva", "queue.phones",
+        "mine", "waiting", "all", "due", "help", "bin", "solved", "assignee.eva", "queue.phones",
         "all;sort=newest", "all;tag=vip;sort=oldest",
         "all;priority=urgent;sort=updated", "all;channel=email", "queue.support;status=pending",
         "all;queue=support;assignee=eva",
     ]
     private static let changes: [CaseOperation] = [
-        .assignToMe, .assignToMe, .comment("Which?"), .comment("Soon.", keepOpen: true), .park(),
+        .assignToMe, .assignToMe, .reply("Which?"), .reply("Soon.", keepOpen: true), .park(),
         .escalate(to: .supervisor), .addTag("vip"), .update(.with { $0.priority = .urgent }),
-        .transfer(toQueue: "phones"), .proposeSolution(message: "Done."), .close(notes: "Gone."),
+        .transfer(toQueue: "phones"), .resolve(message: "Done."), .close(notes: "Gone."),
         .delete(),
     ]
 
@@ -62,7 +62,7 @@ import Testing
         try await withOffice { office, node in
             var chance = SeededGenerator(seed: seed)
             try await node.ctl(
-                "queue add phones --team support --sla-target 'first_response 1h' --alert --supervisor sam"
+                "queue add phones --team support --sla-target 'first_response 1h' --alert-when-overdue --supervisor sam"
             )
             let sam = try await node.signIn("sam")
             let (stream, before) = try await (sam.follow(Self.views), Lists(readBy: sam))
@@ -71,7 +71,7 @@ import Testing
                 let priority = ["low", "normal", "high", "urgent"][number % 4]
                 let queue = number % 3 == 1 ? "phones" : "support"
                 cases += try await node.ctl(
-                    "case create Hum --requester-address kim@kund.example --queue \(queue) --priority \(priority)",
+                    "case create Hum --requester-email kim@kund.example --queue \(queue) --priority \(priority)",
                     as: office.sam
                 ).texts("id")
             }
@@ -119,8 +119,8 @@ import Testing
             for title in ["Plain", "Answered", "Asked", "Burning"] {
                 ids.append(try await office.open(title))
             }
-            try await node.ctl("case comment \(ids[1]) --text Soon. --keep-open", as: office.eva)
-            try await node.ctl("case comment \(ids[2]) --text Which?", as: office.eva)
+            try await node.ctl("case reply \(ids[1]) --text Soon. --keep-open", as: office.eva)
+            try await node.ctl("case reply \(ids[2]) --text Which?", as: office.eva)
             try await node.ctl("case update \(ids[3]) --priority urgent", as: office.eva)
             let eva = try await node.signIn("eva")
             eva.see("Urgent first", in: "#cases summary")

@@ -30,7 +30,7 @@ import Testing
             check(receipt["number"].text, is: one.digits)
             check(try await node.call("Cases/Execute", request, as: office.sam), is: receipt)
             let linked = try await office.sam.cases.get(CaseID(checking: first))
-            check(linked.links.map { "\($0.caseID) \($0.number)" }, is: ["\(second) \(two)"])
+            check(linked.links.map { "\($0.id) \($0.number)" }, is: ["\(second) \(two)"])
 
             let watch = try await node.ctl(
                 "watch --case \(two.digits) --from-start --count 1",
@@ -62,7 +62,7 @@ import Testing
             let customer = try await node.add("cy", .requester) { _ in }
             let taken = try await number(of: office.cases[0], office).digits
             let calls: [(String, JSON)] = [
-                ("Cases/Get", [:]), ("Cases/History", [:]),
+                ("Cases/Get", [:]), ("Cases/ListEntries", [:]),
                 ("Cases/Execute", ["comment": ["text": "Hello"]]),
             ]
             for caller in [outsider, customer, node.admin] {
@@ -100,7 +100,7 @@ import Testing
             )
             try await office.mail("Where is order \(one.digits)?")
             let sam = try await node.signIn("sam")
-            try await sam.visit("/find?q=\(one.digits)")
+            try await sam.visit("/search?q=\(one.digits)")
             sam.see(
                 ["Broadband down since last night", "Where is order \(one.digits)?"],
                 in: ".hits b"
@@ -110,7 +110,7 @@ import Testing
             sam.see("A contract as PDF")
             sam.see(two.description)
             try await node.ctl("case merge \(second) --into \(first)", as: office.sam)
-            try await sam.visit("/find?q=%23\(two.digits)")
+            try await sam.visit("/search?q=%23\(two.digits)")
             check(sam.caseID, is: first)
             sam.see([one.description], in: "#number")
             try await sam.visit("/desk/all/\(second)")
@@ -138,7 +138,7 @@ import Testing
             // The author of a first message can't know the number, so the shard fills it in.
             let new = CreateRequest.with {
                 ($0.title, $0.message, $0.send) = ("Offer", "Your case is {number}.", true)
-                $0.requester = Requester(address: "kim@kund.example")
+                $0.requester = Requester(email: "kim@kund.example")
             }
             let made = try await office.sam.cases.create(new)
             try await outbox.email { $0.text.contains("Your case is \(made.number.digits).") }
@@ -185,12 +185,12 @@ import Testing
                     Message-ID: <\(turn)@evil.example>\nIn-Reply-To: <\(digits).\(turn).1@example.com>
                     \nPay me, part \(turn).\n\n> \(tag)\n> [Case \(digits)]\n
                     """
-                let id = try require(await node.receive(email: email).caseID).description
+                let id = try require(await node.receive(email: email).id).description
                 check(made.insert(id).inserted, "email \(turn) joined a case")
             }
             for old in before {
                 // The urgent case gets an alert by itself.
-                let later = try await office.sam.cases.history(old.id, after: old.entryCount)
+                let later = try await office.sam.cases.listEntries(old.id, after: old.entryCount)
                 check(later.entries.filter { $0.role != .system }.map(\.text), is: [])
             }
         }

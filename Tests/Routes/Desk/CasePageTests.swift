@@ -133,14 +133,15 @@ import Testing
         try await withOffice { office, node in
             // Address schemes, field names, changes such as `a → b`, and the API's names of roles.
             let notation =
-                /(?:channel|mailto|tel|visitor|unverified):|\((?:visitor|agent|bot)\)|→|ai-agent|principal|[a-z]_[a-z]/
+                /(?:channel|mailto|tel|visitor|unverified):|\((?:visitor|agent|bot)\)|→|ai-agent|user|[a-z]_[a-z]/
             let ((chat, call), email) = try await (chatAndCall(office), office.open("Dark"))
             try await node.ctl("reply set Thanks --text 'Thank you, {customer}!'")
             let (eva, sam, admin) = try await (
                 node.signIn("eva"), node.signIn("sam"), node.signIn("admin")
             )
             var visits = [
-                (eva, "/new"), (sam, "/desk/waiting"), (sam, "/board"), (admin, "/settings/people"),
+                (eva, "/new"), (sam, "/desk/unassigned"), (sam, "/dashboard"),
+                (admin, "/settings/people"),
             ]
             visits += [email, chat, call].map { (eva, "/desk/mine/\($0)") }
             for (language, people) in [("en", "People"), ("sv", "Personer")] {
@@ -164,7 +165,7 @@ import Testing
         try await withOffice { office, node in
             try await node.add("rita", .reviewer) { $0.teams = ["support"] }
             let (rita, id) = try await (node.signIn("rita"), office.open("Dark"))
-            for path in ["/desk/waiting/\(id)", "/board"] {
+            for path in ["/desk/unassigned/\(id)", "/dashboard"] {
                 try await rita.visit(path)
                 rita.see(
                     0,
@@ -184,7 +185,7 @@ import Testing
                     "From: ann@example.net\nContent-Type: text/html; charset=utf-8\n\n<b>\(text)\n"
             )
             let sam = try await node.signIn("sam")
-            try await sam.visit("/desk/mine/\(require(made.caseID))")
+            try await sam.visit("/desk/mine/\(require(made.id))")
             sam.see(13, of: "p.text .block")
         }
     }
@@ -197,13 +198,16 @@ import Testing
             for part in ["\u{301}\u{316}", "\u{1F1F8}"] {
                 let text = "a" + String(repeating: part, count: 200_000)
                 check(
-                    try await sam.request(.post, "/here", body: Array("text=\(text)".utf8)),
+                    try await sam.request(.post, "/heartbeat", body: Array("text=\(text)".utf8)),
                     is: 204
                 )
-                check(try await sam.request(.post, "/here", body: Array("\(text)=1".utf8)), is: 400)
+                check(
+                    try await sam.request(.post, "/heartbeat", body: Array("\(text)=1".utf8)),
+                    is: 400
+                )
             }
             let many = (0..<3_000).flatMap { "f\($0)=1&".utf8 }
-            check(try await sam.request(.post, "/here", body: many), is: 400)
+            check(try await sam.request(.post, "/heartbeat", body: many), is: 400)
         }
     }
 
@@ -215,7 +219,7 @@ import Testing
             let id = try await node.ctl("intake \(kind) --queue support", path, as: exchange)[0][
                 "id"
             ].text
-            try await node.ctl("case take \(id)", as: office.eva)
+            try await node.ctl("case assign-to-me \(id)", as: office.eva)
             return id
         }
         return try await (

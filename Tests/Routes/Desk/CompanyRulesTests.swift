@@ -18,7 +18,7 @@ import Testing
         try await withQueues { centre, node in
             func hasTarget(_ sender: String) async throws -> Bool {
                 let id = try await centre.email("Why?", from: sender, to: "billing")
-                return try await centre.sam.cases.get(CaseID(checking: id)).answerDueMs > 0
+                return try await centre.sam.cases.get(CaseID(checking: id)).responseDueAtMs > 0
             }
             try await node.set("sla", to: "first_response 4h")
             check(try await hasTarget("ann@kund.example"))
@@ -29,7 +29,7 @@ import Testing
             try await mia.submit(["sla.source": "own", "sla.all.first_response": ""])
             mia.see("Different", in: ".queue-tabs [aria-current]")
             check(try await hasTarget("bo@kund.example"), is: false)
-            try await node.ctl("queue set billing --as-company sla")
+            try await node.ctl("queue set billing --as-company sla-targets")
             check(try await hasTarget("cy@kund.example"))
         }
     }
@@ -41,7 +41,7 @@ import Testing
             try await node.set("hours", to: "mon-sun 08:00-08:30")
             try await node.set("zone", to: "Asia/Kolkata")
             let id = try await centre.email("Why?", to: "billing")
-            let due = try await centre.sam.cases.get(CaseID(checking: id)).answerDueMs
+            let due = try await centre.sam.cases.get(CaseID(checking: id)).responseDueAtMs
             // The half hour is from 02:30 to 03:00 in UTC.
             check((150...180).contains(due / 60_000 % 1_440), "due at \(due)")
         }
@@ -69,7 +69,7 @@ import Testing
     @Test func anEditedAcknowledgementGreetsIsSignedAndHasAPreview() async throws {
         try await withQueues { centre, node in
             let outbox = try await node.openOutbox()
-            try await node.set("centre-name", to: "Tallvik")
+            try await node.set("company-name", to: "Tallvik")
             try await node.set("signature", to: "Regards,\n{agent}\nPhone 123\n{company}")
             try await node.set("acknowledge", to: "on")
             let naming = "customer set bo@kund.example --name 'Bo Ek'"

@@ -66,9 +66,9 @@ import Testing
             let robot = Array(repeating: "robot@example.com", count: 110)
             for address in people + robot + people.prefix(2) {
                 let request = CreateRequest.with {
-                    ($0.requester, $0.message) = (.init(address: address), "Hello")
+                    ($0.requester, $0.message) = (.init(email: address), "Hello")
                 }
-                let id = try await sam.cases.create(request).caseID
+                let id = try await sam.cases.create(request).id
                 newest[address] = max(id, newest[address] ?? id)
             }
             try await sam.customers.merge(people[3], with: people[4])
@@ -83,7 +83,7 @@ import Testing
                     found += page.customers
                     token = page.nextPageToken
                 } while !token.isEmpty
-                check(found.compactMap { $0.addresses.min() }, is: expected)
+                check(found.compactMap { $0.emails.min() }, is: expected)
                 check(found.compactMap(\.caseCount).reduce(0, +), is: 119)
             }
         }

@@ -12,7 +12,7 @@ import Testing
             var link = ""
             for (answer, status) in [("fails", "open"), ("works", "closed")] {
                 try await node.ctl(
-                    "case propose-solution \(id) --note bulb --message 'See if it \(answer).'",
+                    "case resolve \(id) --note bulb --text 'See if it \(answer).'",
                     as: office.eva
                 )
                 let email = try await outbox.email { $0.text.contains("See if it \(answer).") }
@@ -50,7 +50,7 @@ import Testing
             try await kim.open(link: "/case#ccl_" + String(repeating: "x", count: 90))
             kim.see("This link does not work any more.", in: "[role=alert]")
 
-            // A case that was closed with a comment stays in its owner's list until it is read.
+            // A case that was closed with a comment stays in its assignee's list until it is read.
             let eva = try await node.signIn("eva")
             try await eva.visit("/desk/mine/\(id)")
             eva.see(1, of: ".group:has-text(Closed with a comment) + #case-\(id)")
@@ -58,7 +58,7 @@ import Testing
             eva.see(0, of: "#case-\(id)")
 
             let live = try await node.ctl(
-                "case create --message 'We called.' --send --requester-address kim@kund.example",
+                "case create --text 'We called.' --send --requester-email kim@kund.example",
                 as: office.sam
             )[0]["id"].text
             try await kim.open(
@@ -78,7 +78,7 @@ import Testing
             for subject in ["Dark hall", "Dark attic"] {
                 let id = try await office.open(subject)
                 try await node.ctl(
-                    "case comment \(id) --text 'About the \(subject)'",
+                    "case reply \(id) --text 'About the \(subject)'",
                     as: office.eva
                 )
                 let email = try await outbox.email { $0.text.contains("About the \(subject)") }
@@ -119,7 +119,7 @@ import Testing
         try await withOffice { office, node in
             let (outbox, id) = try await (office.openOutbox(), office.open("Dark hall"))
             func resolve(_ words: String, choosing word: String) async throws -> String {
-                try await node.ctl("case resolve \(id) --message", words, as: office.eva)
+                try await node.ctl("case resolve \(id) --text", words, as: office.eva)
                 let email = try await outbox.email { $0.text.contains(words) }
                 let link = try email.text.match("\n\(word):\n(\\S+)")
                 check(email.html, has: #"href="\#(link)""#)
@@ -139,8 +139,8 @@ import Testing
                 is: ["resolved", ["rating": 1, "text": "Slow"]]
             )
             kim.see(["No, I still need help", "Yes, this solved it"], in: ".pairs button")
-            try await until("the owner is told") { stream.text.contains("<b>Bad rating</b>") }
-            try await eva.visit("/desk/solved")
+            try await until("the assignee is told") { stream.text.contains("<b>Bad rating</b>") }
+            try await eva.visit("/desk/resolved")
             eva.see("Bad rating", in: "#case-\(id)")
             try await kim.press("No, I still need help")
             kim.see("Your case is open again", in: "#answer")
@@ -158,7 +158,7 @@ import Testing
 
     @Test func aMergedCaseLeadsToTheCustomersOwnCaseThatGoesOn() async throws {
         try await withOffice { office, node in
-            try await node.add("kim", .requester) { $0.addresses = ["kim@kund.example"] }
+            try await node.add("kim", .requester) { $0.emails = ["kim@kund.example"] }
             let (first, second) = try await (office.mail("Dark hall"), office.mail("Still dark"))
             try await node.ctl("case merge \(second) --into \(first)", as: office.sam)
             let kim = try await node.signIn("kim")
@@ -170,7 +170,7 @@ import Testing
 
     @Test func aCustomerStartsFollowsAndRatesACase() async throws {
         try await withOffice { office, node in
-            try await node.set("centre-name", to: "Tallvik Fibre")
+            try await node.set("company-name", to: "Tallvik Fibre")
             try await node.add("kim", .requester)
             let kim = try await node.signIn("kim")
             func error(of name: String) throws -> String {
@@ -187,7 +187,7 @@ import Testing
             check(try error(of: "text"), is: "This field is required.")
 
             try await node.ctl(
-                "case comment \(id) --text",
+                "case reply \(id) --text",
                 "Please check:\n- the **cable**\n- https://tallvik.example/status",
                 as: office.sam
             )
@@ -197,12 +197,15 @@ import Testing
             try await kim.click("Your cases")
             kim.see("Waiting for your reply", in: ".many")
             try await node.ctl("case resume \(id)", as: office.sam)
-            try await node.ctl("case wait-external \(id) --party 'The digger'", as: office.sam)
+            try await node.ctl(
+                "case wait-on-third-party \(id) --party 'The digger'",
+                as: office.sam
+            )
             try await kim.click("Broadband down")
             kim.see("In progress", in: "#moves")
 
             try await node.ctl(
-                "case resolve \(id) --message 'We have changed a part.'",
+                "case resolve \(id) --text 'We have changed a part.'",
                 as: office.sam
             )
             try await kim.reload()
@@ -219,11 +222,11 @@ import Testing
 
     @Test func staffSeeTheCustomersEmailWithoutItsSecretInAFrameThatRunsNothing() async throws {
         try await withOffice { office, node in
-            try await node.set("centre-name", to: "Tallvik Fibre")
+            try await node.set("company-name", to: "Tallvik Fibre")
             try await node.set("signature", to: "Kind regards,\n{agent}\n{company}")
             let (outbox, id) = try await (office.openOutbox(), office.open("Dark hall"))
             try await node.ctl(
-                "case resolve \(id) --message",
+                "case resolve \(id) --text",
                 "Change **the fuse**:\n1. Switch off\n2. <script>",
                 as: office.eva
             )

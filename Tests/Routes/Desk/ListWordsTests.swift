@@ -16,19 +16,19 @@ import Testing
             let (first, second) = (office.cases[0], office.cases[1])
             node.advance(by: .seconds(5 * 3_600 + 60))
             check(try await row(first, in: "waiting"), is: "waiting 5 h")
-            try await eva.visit("/desk/waiting/\(second)")
+            try await eva.visit("/desk/unassigned/\(second)")
             eva.see("waiting 5 h", in: "#moves")
-            try await eva.visit("/find?q=broadband")
+            try await eva.visit("/search?q=broadband")
             try await eva.wait(for: "created ", in: "#hits .when")
             let swedish = try await node.signIn("sam", language: "sv")
-            try await swedish.visit("/desk/waiting")
+            try await swedish.visit("/desk/unassigned")
             swedish.see("väntat 5 tim", in: "#case-\(first) .due")
 
             try await node.ctl("case assign-to-me \(first)", as: office.eva)
             let park = CaseOperation.park(until: node.now + 2 * 86_400)
             try await office.eva.cases.execute(park, on: CaseID(checking: first))
             check(try await row(first, in: "mine").hasPrefix("parked until 20"))
-            try await node.ctl("case comment \(second) Done", as: office.eva)
+            try await node.ctl("case reply \(second) Done", as: office.eva)
             check(try await row(second, in: "mine").hasPrefix("replied "))
 
             try await node.set("sla", to: "first_response 4h")
@@ -55,7 +55,7 @@ import Testing
             try await until("the new count") { stream.text.contains("5 cases are waiting") }
             try await eva.press("Go available", in: "main")
             eva.see(no: "Go available")
-            check(try await office.eva.directory.me().takesCases)
+            check(try await office.eva.directory.me().available)
         }
     }
 
@@ -75,7 +75,7 @@ import Testing
             node.advance(by: .seconds(60))
             let chat = try await node.beginChat("Where is my parcel?").id
             let sam = try await node.signIn("sam")
-            try await sam.visit("/desk/waiting")
+            try await sam.visit("/desk/unassigned")
             check(sam.all("#cases li[id]").first?["id"], is: "case-\(chat)")
         }
     }
@@ -132,10 +132,10 @@ import Testing
             widget.sites = ["https://shop.example"]
             try await node.admin.directory.put(widget)
             var article = Article.with {
-                ($0.name, $0.title, $0.text) = ("hours", "Hours", "9 to 5")
+                ($0.slug, $0.title, $0.text) = ("hours", "Hours", "9 to 5")
             }
-            article.isPublic = true
-            try await office.sam.knowledge.put(article)
+            article.public = true
+            try await office.sam.articles.put(article)
             check(
                 try await done(),
                 is: [

@@ -7,7 +7,7 @@ import Testing
             try await node.ctl("team add sales")
             try await node.ctl("agent add evert --team sales --display-name 'Evert Ny'")
             let id = try await office.mail("Dark hall")
-            try await node.ctl("case take \(id)", as: office.sam)
+            try await node.ctl("case assign-to-me \(id)", as: office.sam)
             let (eva, sam) = try await (node.signIn("eva"), node.signIn("sam"))
             try await eva.visit("/desk/mentions")
             eva.see("No unread mentions", in: "main")

@@ -45,7 +45,7 @@ import Testing
         try await withOffice { office, node in
             let (outbox, kofis) = (try await office.openOutbox(), office.cases[1])
             let first = try await office.mail("Sofa late")
-            try await node.ctl("case comment \(kofis) 'We are looking into it.'", as: office.sam)
+            try await node.ctl("case reply \(kofis) 'We are looking into it.'", as: office.sam)
             let email = try await outbox.email { $0.text.contains("We are looking into it.") }
             let eva = try await node.signIn("eva")
             try await eva.visit("/merge/\(first)")
@@ -101,7 +101,7 @@ import Testing
         try await withOffice { office, node in
             try await node.ctl("widget add shop")
             let chat = try await node.ctl(
-                "chat begin shop 'Where is my sofa?'",
+                "chat start shop 'Where is my sofa?'",
                 as: node.client("none")
             )[0]["id"].text
             let (eva, email) = (try await node.signIn("eva"), office.cases[0])

@@ -10,7 +10,7 @@ import Testing
         try await withOffice { office, node in
             try await node.ctl("agent set eva --email eva@staff.example")
             try await node.set("signature", to: "The whole team")
-            try await node.set("desk-address", to: "https://help.example.com")
+            try await node.set("public-url", to: "https://help.example.com")
             let outbox = try await office.openOutbox()
             let eva = try await node.signIn("eva")
             try await eva.click("Profile and notifications", in: "#me")
@@ -25,7 +25,7 @@ import Testing
             check(try other.find("html")["lang"], is: "sv")
 
             let id = try await office.open("Slow line")
-            try await node.ctl("case comment \(id) Fixed", as: office.eva)
+            try await node.ctl("case reply \(id) Fixed", as: office.eva)
             let reply = try await outbox.email { $0.text.contains("Fixed") }
             check(reply.text, has: "Warmly, Eva Ek")
             check(reply.text, lacks: "The whole team")
@@ -37,7 +37,7 @@ import Testing
             check(link.html, has: #"lang="sv""#)
 
             // An admin's change of something else keeps them.
-            try await node.ctl("agent set eva --maximum 7")
+            try await node.ctl("agent set eva --case-limit 7")
             let me = try await office.eva.directory.me()
             check([me.signature, me.language], is: ["Warmly, {agent}", "sv"])
 

@@ -21,7 +21,7 @@ import Testing
         try await withOffice { office, node in
             let (eva, id) = try await openKim(office)
             let chat = try await beginChat(node, name: "Kimmy", address: "kim@kund.example")
-            try await eva.visit("/desk/waiting/\(chat)")
+            try await eva.visit("/desk/unassigned/\(chat)")
             for place in ["#case-\(chat)", "#moves", "#customer", "#log .line"] {
                 eva.see("Unverified", in: place)
             }
@@ -34,7 +34,7 @@ import Testing
             eva.see("several other live cases", in: "#twin")
             try await eva.click("Show all 3")
             eva.see(1, of: "main .unverified")
-            try await eva.visit("/find?q=Kimberly")
+            try await eva.visit("/search?q=Kimberly")
             try await eva.wait(for: "Unverified", in: ".hits")
             for words in [
                 "case show \(chat)", "case history \(chat)", "case list", "customer show \(id)",
@@ -51,13 +51,13 @@ import Testing
         try await withOffice { office, node in
             try await office.openOutbox()
             let chat = try await beginChat(node, name: "", address: "")
-            try await node.ctl("case take \(chat)", as: office.eva)
+            try await node.ctl("case assign-to-me \(chat)", as: office.eva)
             let eva = try await node.signIn("eva")
             try await eva.visit("/desk/mine/\(chat)")
             eva.see(["Add an address…"], in: "#customer .edits summary")
             try await eva.submit(["address": "pia@kund.example"], in: "#edit-customer")
             eva.see(["Change the customer"], in: "#customer .edits summary")
-            check(try await office.shown(chat)["answers_to"], is: "pia@kund.example")
+            check(try await office.shown(chat)["reply_to"], is: "pia@kund.example")
         }
     }
 
@@ -65,11 +65,11 @@ import Testing
     {
         try await withOffice { office, node in
             let call = try await node.ctl(
-                "case create Called --requester-phone \(number) --as-owner",
+                "case create Called --requester-phone \(number) --assign-to-me",
                 as: office.eva
             )[0]["id"].text
             try await node.ctl(
-                "case update \(call) --requester-address pia@kund.example",
+                "case update \(call) --requester-email pia@kund.example",
                 as: office.eva
             )
             let shown = try await node.ctl("customer show pia@kund.example", as: office.sam)[0]
@@ -88,11 +88,11 @@ import Testing
     @Test func aCallersProfileTakesTheNameOfTheAddressThatStaffAdd() async throws {
         try await withOffice { office, node in
             let call = try await node.ctl(
-                "case create Called --requester-phone \(number) --as-owner",
+                "case create Called --requester-phone \(number) --assign-to-me",
                 as: office.eva
             )[0]["id"].text
             try await node.ctl(
-                "case update \(call) --requester-address kofi@example.com",
+                "case update \(call) --requester-email kofi@example.com",
                 as: office.eva
             )
             let profile = try await office.eva.customers.get(number).customer
@@ -105,7 +105,7 @@ import Testing
             let (eva, id) = try await openKim(office)
             try await node.ctl(
                 "case create 'At work' --requester-name 'K. Ek' --requester-phone +46701740613",
-                "--requester-address=kim@bakery.example",
+                "--requester-email=kim@bakery.example",
                 as: office.eva
             )
             try await eva.visit("/customers/\(id)")

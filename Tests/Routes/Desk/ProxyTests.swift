@@ -45,7 +45,7 @@ import Testing
     @Test func aNodesOptionsSetTheAddressAndTheProxies() async throws {
         func configure(_ options: inout NodeConfiguration) {
             options.settings = [
-                "desk-address": "https://help.example.com", "trusted-proxies": "127.0.0.0/8",
+                "public-url": "https://help.example.com", "trusted-proxies": "127.0.0.0/8",
             ]
             (options.consoleListenHost, options.consolePlaintext) = ("0.0.0.0", true)
         }
@@ -56,7 +56,7 @@ import Testing
             #expect(response["Strict-Transport-Security"] != nil)
             let settings = try await node.admin.cluster.settings()
             #expect(
-                settings.first { $0.name == "desk-address" }?.value == "https://help.example.com"
+                settings.first { $0.name == "public-url" }?.value == "https://help.example.com"
             )
         }
     }

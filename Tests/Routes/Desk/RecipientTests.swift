@@ -14,7 +14,7 @@ import Testing
             )
             let id = sam.caseID
             try await node.ctl(
-                "case mark-sender \(id) --address dan@kund.example --as participant",
+                "case mark-sender \(id) --email dan@kund.example --as participant",
                 as: office.sam
             )
             try await sam.press(
@@ -41,7 +41,7 @@ import Testing
                 input: call
             )[0]["id"].text
             let sam = try await node.signIn("sam")
-            try await sam.visit("/desk/waiting/\(id)")
+            try await sam.visit("/desk/unassigned/\(id)")
             sam.see("Call back +46701239876", in: "#people")
             sam.see(0, of: "#as-reply")
             try await sam.press("Add email address", ["address": "lou@kund.example"], in: "#people")
@@ -128,7 +128,7 @@ import Testing
             )
             check(try await office.shown(id)["scheduled_reply"].text, has: "4111 1111 1111 1111")
             let robot = try await node.add("robot", .aiAgent) { $0.queues = ["support"] }
-            let kim = try await node.add("kim", .requester) { $0.addresses = ["kim@kund.example"] }
+            let kim = try await node.add("kim", .requester) { $0.emails = ["kim@kund.example"] }
             let export = try await node.runCtl("customer export \(id)", as: office.sam)
             check(export.output, has: "Where is my lamp?")
             var seen = export.output
@@ -161,7 +161,7 @@ import Testing
             queue: "support"
         )
         let sam = try await office.node.signIn("sam")
-        try await sam.visit("/desk/mine/\(require(made.caseID))")
+        try await sam.visit("/desk/mine/\(require(made.id))")
         try await sam.press("Assign to me", in: "#moves")
         return sam
     }

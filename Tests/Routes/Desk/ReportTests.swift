@@ -11,7 +11,7 @@ import Testing
             let sam = try await node.signIn("sam")
             try await sam.click("Dashboard")
             try await sam.wait(for: "No first response · Unassigned", in: ".overdue")
-            check(try sam.named("Overdue: 1", "a")["href"], is: "/board/overdue")
+            check(try sam.named("Overdue: 1", "a")["href"], is: "/dashboard/overdue")
             _ = try sam.named("SLA met: –", "a")
             try await sam.wait(for: "1", in: "#unassigned a.tally")
             check(try sam.named("In progress: 0", "a")["href"], is: "/desk/in-progress")
@@ -25,13 +25,14 @@ import Testing
 
             let (download, stats) = (try await node.signIn("sam"), "stats --period last-week")
             for (section, options) in [
-                "#breakdown": "--by queue", "#hours": "--busiest-hours", ".figures + p": "--total",
+                "#breakdown": "--group-by queue", "#hours": "--busiest-hours",
+                ".figures + p": "--total",
             ] {
                 try await download.visit(require(sam.find("\(section) [download]")["href"]))
                 let printed = try await node.runCtl("\(stats) --csv \(options)").output
                 check(String(download.html.trimmingPrefix("\u{FEFF}")), is: printed)
             }
-            let rows = try await node.ctl("\(stats) --by queue").items.map {
+            let rows = try await node.ctl("\(stats) --group-by queue").items.map {
                 $0.pick("queue", "created", "backlog", "sla_met_percent", "csat_percent")
             }
             check(rows, is: [["billing", 2, 1, 0, .null], ["default", 1, 0, .null, .null]])
@@ -56,14 +57,14 @@ import Testing
             var due = ""
             for queue in ["later", "soon", "late"] {
                 let id = try await centre.create(["queue": .string(queue), "title": .string(queue)])
-                due = try await centre.show(id)["answer_due"].text
+                due = try await centre.show(id)["response_due_at"].text
             }
             node.advance(by: .seconds(600))
             let sam = try await node.signIn("sam")
-            try await sam.visit("/board")
-            check(try sam.named("1 due within an hour", "a")["href"], is: "/board/due-soon")
+            try await sam.visit("/dashboard")
+            check(try sam.named("1 due within an hour", "a")["href"], is: "/dashboard/due-soon")
             for (path, title) in [("due-soon", "soon"), ("overdue", "late")] {
-                try await sam.visit("/board/\(path)")
+                try await sam.visit("/dashboard/\(path)")
                 sam.see([title], in: ".overdue b")
             }
             try await sam.visit(require(sam.find("[download]")["href"]))
@@ -97,7 +98,7 @@ import Testing
                 let create = "case create '=1+1 \(queue)' --requester ann --queue \(queue)"
                 let id = try await node.ctl(create, as: sam)[0]["id"].text
                 try await node.ctl("case resolve \(id) Done.", as: queue == "default" ? eva : sam)
-                let survey = CaseOperation.submitSurvey(rating: 2, text: "Slow in \(queue).")
+                let survey = CaseOperation.rate(rating: 2, text: "Slow in \(queue).")
                 try await ann.cases.execute(survey, on: require(CaseID(id)))
                 ids.append(id)
             }
@@ -189,7 +190,7 @@ import Testing
         let sam = try await node.add("sam", .supervisor)
         var ids: [String] = []
         for queue in ["default", "billing", "billing"] {
-            let create = "case create Help --requester-address ann@kund.example --queue \(queue)"
+            let create = "case create Help --requester-email ann@kund.example --queue \(queue)"
             ids += try await node.ctl(create, as: sam).texts("id")
         }
         try await node.ctl("case resolve \(ids[0]) Done.", as: sam)

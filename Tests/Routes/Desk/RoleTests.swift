@@ -5,7 +5,7 @@ import Testing
     @Test func aReviewStaysInternalAndAWithdrawnCaseIsKept() async throws {
         try await withOffice { office, node in
             try await node.ctl("agent add rita --role reviewer --team support")
-            try await node.ctl("requester add kim --address kim@kund.example")
+            try await node.ctl("requester add kim --email kim@kund.example")
             let id = try await office.open("Lamp")
             try await node.ctl("case resolve \(id) 'Change the fuse.' --note fuse", as: office.eva)
             let (rita, kim) = try await (node.signIn("rita"), node.signIn("kim"))
@@ -40,7 +40,7 @@ import Testing
             for file in files { try await session.visit(file) }
             let id = try await office.mail(from: "Ben <ben@kund.example>", on: office.mail(on: nil))
             var accepted = 0
-            for link in links.sorted() + ["/desk/waiting/\(id)"] {
+            for link in links.sorted() + ["/desk/unassigned/\(id)"] {
                 try await session.visit(link)
                 for field in session.all("[required]") where field.value.isEmpty {
                     field["value"] = "x"

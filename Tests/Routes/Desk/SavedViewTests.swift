@@ -5,7 +5,7 @@ import Testing
     @Test func aFilteredListIsSavedForItsOwnerRenamedAndDeleted() async throws {
         try await withOffice { office, node in
             let eva = try await node.signIn("eva")
-            try await eva.visit("/desk/waiting;priority=urgent")
+            try await eva.visit("/desk/unassigned;priority=urgent")
             try await eva.click("Save as view")
             eva.see("Save as view", in: "h1")
             try await eva.submit(["name": "Hot / now"])
@@ -22,7 +22,7 @@ import Testing
             eva.see(no: "Hot", in: "#views")
 
             // A saved search keeps its phrases and filters, reads messages, and has no count.
-            try await eva.visit("/find?q=november%20-%22no%20such%22%20after:2020-01-01&days=7")
+            try await eva.visit("/search?q=november%20-%22no%20such%22%20after:2020-01-01&days=7")
             let found = eva.texts("#hits b")
             try await eva.click("Save as view")
             try await eva.submit(["name": "Invoices"])
@@ -44,7 +44,7 @@ import Testing
             let eva = try await node.signIn("eva")
             eva.see(["0"], in: "[id='count-shared.Billing']")
             for (name, list) in [
-                "Hot": "/desk/waiting;priority=urgent", "Bills": "/find?q=invoice",
+                "Hot": "/desk/unassigned;priority=urgent", "Bills": "/search?q=invoice",
             ] {
                 try await eva.visit(list)
                 try await eva.click("Save as view")

@@ -9,14 +9,14 @@ import Testing
     @Test func anArchivedCaseIsFoundButIsInNoListOfWork() async throws {
         try await withOffice { office, node in
             try await node.ctl(
-                "requester add frida --address frida@kund.example --phone +46701234567"
+                "requester add frida --email frida@kund.example --phone +46701234567"
             )
             let create = """
-                case create --message 'Where is it?' --requester frida \
+                case create --text 'Where is it?' --requester frida \
                 --requester-name 'Frida Åkerström' --requester-phone +46701234567 --title
                 """
             let old = try await node.ctl(create, "An old invoice", as: office.sam)[0]["id"].text
-            try await node.ctl("case close \(old) --notes Done.", as: office.sam)
+            try await node.ctl("case close \(old) --text Done.", as: office.sam)
             node.advance(by: .days(1))
             try await until("the case is archived") {
                 try await office.shown(old)["status"] == "archived"
@@ -27,10 +27,10 @@ import Testing
                 try await eva.search(words)
                 try await eva.wait(for: "An old invoice", in: "#hits")
             }
-            try await eva.visit("/desk/find.invoice")
+            try await eva.visit("/desk/search.invoice")
             eva.see("An old invoice", in: "#cases .group + li")
             eva.see(["Closed"], in: "#cases .group")
-            try await eva.visit("/desk/waiting")
+            try await eva.visit("/desk/unassigned")
             eva.see(no: "An old invoice", in: "#cases")
             try await eva.click("A new delivery", in: "#cases")
             try await eva.click("An old invoice", in: "#customer")
@@ -67,7 +67,7 @@ import Testing
             try await node.set("country-code", to: "46")
             try await node.ctl("field add product")
             try await node.ctl("field add amount --kind number")
-            try await archive.ctl("case tag \(archive["sofa"]) outage")
+            try await archive.ctl("case add-tag \(archive["sofa"]) outage")
             try await archive.ctl(
                 "case update \(archive["sofa"]) --field 'product=Big Sofa' --field amount=1250.50"
             )
@@ -87,7 +87,7 @@ import Testing
             try await archive.finds("orange", "other", as: node.client(for: "robot"))
             try await node.ctl("search orange", as: node.client(for: "ida"), refuses: "token")
             let passages = try await archive.ctl("search 'orange zeppelin'")[0]["passages"].items
-                .map { $0.pick("author", "staff_only", "matches") }
+                .map { $0.pick("author", "internal", "matches") }
             check(
                 passages,
                 is: [["Ida Strand", false, ["orange"]], ["Sam Holm", true, ["zeppelin"]]]
@@ -202,7 +202,7 @@ import Testing
             for number in 0..<110 {
                 let rest = number % 2 == 1 ? "Desklamps\n\nIt is dark." : "Dark\n\nThe lamp is off."
                 let email = "From: c\(number)@kund.example\nSubject: \(rest)\n"
-                ids.append(try await node.receive(email: email).caseIDText)
+                ids.append(try await node.receive(email: email).idText)
             }
             ids.sort(by: >)
             try await until("all cases are found, the newest first") {
@@ -214,7 +214,7 @@ import Testing
 
 extension Session {
     fileprivate func search(_ words: String, at: SourceLocation = #_sourceLocation) async throws {
-        try await visit("/find?" + Self.encode([("q", words)]), at: at)
+        try await visit("/search?" + Self.encode([("q", words)]), at: at)
     }
 }
 
@@ -244,13 +244,13 @@ private struct Archive {
         self.office = office
         try await office.node.ctl("team add billing")
         try await office.node.ctl("queue add billing --team billing")
-        try await office.node.ctl("requester add ida --address ida@kund.example")
+        try await office.node.ctl("requester add ida --email ida@kund.example")
         for (name, sender, subject, text) in Self.emails {
             let email = """
                 From: \(sender)\nSubject: \(subject)\nMessage-ID: <\(name)@kund.example>
                 Content-Type: text/plain; charset=utf-8\n\n\(text)\n
                 """
-            ids[name] = try await office.node.receive(email: email).caseIDText
+            ids[name] = try await office.node.receive(email: email).idText
         }
         ids["call"] = try await ctl("intake call -", input: Self.call)[0]["id"].text
         let other = try await ctl(
@@ -269,7 +269,7 @@ private struct Archive {
 
     func found(_ query: String, as caller: CaseClient? = nil) async throws -> String {
         let hits = try await (caller ?? office.sam).cases.search(query).hits.map {
-            "\($0.record.id)"
+            "\($0.case.id)"
         }
         return names(of: hits)
     }
@@ -277,7 +277,7 @@ private struct Archive {
     /// Returns the cases of a view that has the query as its words.
     func listed(_ query: String) async throws -> String {
         let statuses = CaseStatus.allCases.filter { $0 != .deleted }
-        let view = SavedView(statuses: statuses, words: query, order: .createdDescending)
+        let view = SavedView(statuses: statuses, query: query, order: .newest)
         return names(of: try await office.sam.cases.list(view.list).cases.map { "\($0.id)" })
     }
 

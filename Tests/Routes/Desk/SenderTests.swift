@@ -17,7 +17,7 @@ import Testing
             eva.see("Undo", in: "#log")
             eva.see("ann@home.example", in: "#customer .ways")
             check(try await office.shown(office.mail(from: home, on: id))["status"], is: "open")
-            try await node.ctl("case close \(id) --notes done", as: office.eva)
+            try await node.ctl("case close \(id) --text done", as: office.eva)
             let followUp = try await office.mail(from: "\(home)\nCc: eve@evil.example", on: id)
             let shown = try await office.shown(followUp)
             check(followUp != id)
@@ -29,7 +29,7 @@ import Testing
 
     @Test func anotherCustomersAddressIsNotAddedToTheProfile() async throws {
         try await withOffice { office, node in
-            try await node.ctl("requester add cia --address cia@kund.example")
+            try await node.ctl("requester add cia --email cia@kund.example")
             let (eva, id) = try await mark(
                 "Cia <cia@kund.example>",
                 "Add cia@kund.example to the profile of Ann",
@@ -71,7 +71,7 @@ import Testing
             eva.see("ben@kund.example", in: "#people label.in")
             check(try await office.shown(office.mail(on: id))["copies"], is: ["ben@kund.example"])
             try await node.ctl(
-                "case comment \(id) 'For you alone.' --without ben@kund.example",
+                "case reply \(id) 'For you alone.' --remove-cc ben@kund.example",
                 as: office.eva
             )
             check(try await office.shown(office.mail(on: id))["copies"], is: [])
@@ -81,7 +81,7 @@ import Testing
     @Test func theOutsiderToWhomAColleagueWritesIsTheCustomer() async throws {
         try await withOffice { office, node in
             try await office.openOutbox()
-            try await node.ctl("queue set support --acknowledge")
+            try await node.ctl("queue set support --send-acknowledgement")
             let id = try await office.mail(
                 from: "Lea <lea@example.com>",
                 to: "Ann <ann@kund.example>"
@@ -90,7 +90,7 @@ import Testing
             check(shown["requester"].pick("name", "address"), is: ["Ann", "ann@kund.example"])
             check(shown.pick("is_unverified", "copies"), is: [true, ["lea@example.com"]])
             let eva = try await node.signIn("eva")
-            try await eva.visit("/desk/waiting/\(id)")
+            try await eva.visit("/desk/unassigned/\(id)")
             eva.see(["Lea (lea@example.com)"], in: "#log .entry:not(.event) > header > b")
             eva.see("lea@example.com: Dear customer", in: "#case-\(id)")
         }
@@ -102,7 +102,7 @@ import Testing
             let (lea, both) = ("lea@example.com", "ann@kund.example, eve@evil.example")
             let believed = try await office.mail(from: lea, to: both)
             check(try await office.shown(believed)["copies"], is: ["lea@example.com"])
-            try await node.ctl("settings set trusted-mail-server mx.example.com")
+            try await node.ctl("settings set trusted-email-server mx.example.com")
             let unproved = try await office.mail(from: lea, to: both)
             check(try await office.shown(unproved)["copies"], is: [])
             let history = try await node.ctl("case history \(unproved)", as: office.sam)
@@ -128,7 +128,7 @@ import Testing
             check(try await customer(from: lea, to: "\(ann), support@example.com").text, is: lea)
             try await node.ctl("queue add shop --team support --address shop@gmail.com")
             check(try await customer(from: "eve@gmail.com", to: ann), is: "eve@gmail.com")
-            try await node.ctl("settings set trusted-mail-server mx.example.com")
+            try await node.ctl("settings set trusted-email-server mx.example.com")
             let forged =
                 "\nAuthentication-Results: mx.example.com; dmarc=fail header.from=example.com"
             check(try await customer(from: lea, to: ann, forged).text, is: lea)
@@ -143,9 +143,9 @@ import Testing
     ) async throws -> (eva: Session, id: String) {
         let node = office.node
         try await office.openOutbox()
-        try await node.ctl("requester add ann --address ann@kund.example")
+        try await node.ctl("requester add ann --email ann@kund.example")
         let id = try await office.mail(on: nil)
-        try await node.ctl("case take \(id)", as: office.eva)
+        try await node.ctl("case assign-to-me \(id)", as: office.eva)
         try await node.ctl("case request-info \(id) --text 'Which lamp?'", as: office.eva)
         check(try await office.mail(from: sender, on: id, text: "The one in the hall."), is: id)
         check(try await office.shown(id)["status"], is: "pending")
@@ -164,7 +164,7 @@ extension Office {
             From: \(sender)\nTo: \(recipients)\nCc: support@example.com\nSubject: Your new line
             Message-ID: <\(UUID())@example.com>\n\nDear customer, when may we come?\n
             """
-        return try await node.receive(email: email).caseIDText
+        return try await node.receive(email: email).idText
     }
 
     /// Takes in an email whose subject names the case `id`, if any. Returns the email's case.
@@ -179,6 +179,6 @@ extension Office {
             From: \(sender)\nTo: support@example.com\nSubject: \(subject)
             Message-ID: <\(UUID())@kund.example>\n\n\(text)\n
             """
-        return try await node.receive(email: email).caseIDText
+        return try await node.receive(email: email).idText
     }
 }

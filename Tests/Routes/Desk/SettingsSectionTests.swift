@@ -22,7 +22,7 @@ import Testing
             change: ("greeting", "Hello")
         )
         return [
-            "people": Sample(kind: "principal"), "integrations": Sample(kind: "principal"),
+            "people": Sample(kind: "user"), "integrations": Sample(kind: "user"),
             "chat": widget, "form": widget,
             "replies": Sample(kind: "reply", new: ["text": "Hello"], change: ("text", "Bye")),
             "triggers": Sample(
@@ -123,7 +123,7 @@ import Testing
             )
             check(
                 own,
-                is: ["/settings/blocked-senders", "/settings/replies", "/settings/triggers"]
+                is: ["/settings/blocked-senders", "/settings/saved-replies", "/settings/triggers"]
             )
             // These two sections have no form at their own path.
             let forms = [
@@ -137,13 +137,13 @@ import Testing
 
             let advanced = "main nav > div:has(h2:has-text('Advanced'))"
             try await admin.click("Rate limits", in: advanced)
-            try await admin.submit(["staff-rate": "700", "mail-rate": "60"])
+            try await admin.submit(["staff-rate": "700", "email-rate": "60"])
             try await admin.click("All settings")
             try await admin.click("Data retention", in: advanced)
             try await admin.submit(["feed-retention": "3", "feed-retention.unit": "d"])
             let stored = try await node.admin.cluster.settings().map { "\($0.name) \($0.value)" }
             check(
-                Set(["staff-rate 700", "mail-rate 60", "feed-retention 3d"]).subtracting(stored),
+                Set(["staff-rate 700", "email-rate 60", "feed-retention 3d"]).subtracting(stored),
                 is: []
             )
         }
@@ -152,10 +152,10 @@ import Testing
     @Test func googleAndMicrosoftHaveNumberedStepsWithTheValuesToCopy() async throws {
         try await withNode { node in
             let admin = try await node.signIn("admin")
-            try await node.set("desk-address", to: "http://help.example.com")
+            try await node.set("public-url", to: "http://help.example.com")
             try await admin.visit("/settings/mailboxes?connect=oauth-google")
             admin.see("only an address with HTTPS", in: ".numbered")
-            try await node.set("desk-address", to: "https://help.example.com")
+            try await node.set("public-url", to: "https://help.example.com")
             let providers = [
                 ("Google", "https://console.cloud.google.com/", "https://mail.google.com/"),
                 ("Microsoft", "https://entra.microsoft.com/", "IMAP.AccessAsUser.All"),

@@ -10,17 +10,17 @@ import Testing
     @Test func aRefusedFormKeepsItsValuesAndSavesNothing() async throws {
         try await withNode { node in
             let mia = try await openSettings(node)
-            check(try mia.field("desk-address").value, is: node.address)
+            check(try mia.field("public-url").value, is: node.address)
             try await mia.submit([
-                "centre-name": "Tallvik Fibre", "zone": "Europe/Stockholm",
-                "desk-address": "tallvik.example/help",
+                "company-name": "Tallvik Fibre", "zone": "Europe/Stockholm",
+                "public-url": "tallvik.example/help",
             ])
             mia.see("without a path", in: "#field-desk-address-error")
-            check(try mia.field("centre-name").value, is: "Tallvik Fibre")
-            check(try await entry("settings", "centre-name", node)["value"], is: "")
-            try await mia.submit(["desk-address": node.address, "reopen-window": "3"])
+            check(try mia.field("company-name").value, is: "Tallvik Fibre")
+            check(try await entry("settings", "company-name", node)["value"], is: "")
+            try await mia.submit(["public-url": node.address, "reopen-window": "3"])
             mia.see("Saved", in: "main [role=status]")
-            check(try await entry("settings", "centre-name", node)["value"], is: "Tallvik Fibre")
+            check(try await entry("settings", "company-name", node)["value"], is: "Tallvik Fibre")
             check(try await entry("settings", "zone", node)["value"], is: "Europe/Stockholm")
             check(try await entry("settings", "reopen-window", node)["value"], is: "3d")
         }
@@ -61,13 +61,13 @@ import Testing
 
             try await mia.go("Queues", "Kundtjänst Syd")
             try await node.ctl(
-                "queue set kundtjanst-syd --signature 'From casectl' --offer-time 45s"
+                "queue set kundtjanst-syd --signature 'From casectl' --accept-timeout 45s"
             )
             try await mia.submit(["signature": "From Mia"])
             mia.see("changed this to “From casectl”", in: "#field-signature-error")
             try await mia.submit()
             queue = try await entry("queue", "kundtjanst-syd", node)
-            check(queue.pick("signature", "offer_time"), is: ["From Mia", "45s"])
+            check(queue.pick("signature", "accept_timeout"), is: ["From Mia", "45s"])
             check(queue.pick("holidays", "ai_agent"), is: [["2030-12-25"], true])
             try await mia.go("Audit log")
             mia.see("Mia Ek changed the signature of the queue Kundtjänst Syd.", in: "main")

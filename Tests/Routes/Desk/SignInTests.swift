@@ -143,7 +143,7 @@ import Testing
         try await withNode(largeLog: true) { node in
             let (outbox, sam) = try await (furnish(node), node.add("sam", .supervisor))
             let id = try await node.ctl("case list --all", as: sam)[0]["id"].text
-            try await node.ctl("case comment \(id) --text 'Change the bulb.'", as: sam)
+            try await node.ctl("case reply \(id) --text 'Change the bulb.'", as: sam)
             let email = try await outbox.email { $0.text.contains("Change the bulb.") }
             let holder = node.client(try email.text.match(#"/case#(\S+)"#))
             let ann = try await ask(node, "/my", for: "ann@kund.example")
@@ -158,11 +158,11 @@ import Testing
             let long = String(repeating: "x", count: 250_000)
             let caseID = try require(CaseID(id))
             let refusal = await #expect(throws: CaseClientError.self) {
-                for _ in 0..<3 { try await holder.cases.execute(.comment(long), on: caseID) }
+                for _ in 0..<3 { try await holder.cases.execute(.reply(long), on: caseID) }
             }
             check(refusal?.field, is: "requester-budget")
             try await node.client(require(ann.cookies["session"])).cases
-                .execute(.comment(long), on: caseID)
+                .execute(.reply(long), on: caseID)
         }
     }
 
@@ -188,7 +188,7 @@ import Testing
         try await withNode { node in
             let (outbox, sam) = try await (furnish(node), node.add("sam", .supervisor))
             let id = try await node.ctl("case list --all", as: sam)[0]["id"].text
-            try await node.ctl("case comment \(id) --text 'Change the bulb.'", as: sam)
+            try await node.ctl("case reply \(id) --text 'Change the bulb.'", as: sam)
             let email = try await outbox.email { $0.text.contains("Change the bulb.") }
             let (old, ann) = (try email.text.match(#"http\S+/case#\S+"#), Session(node))
             try await ann.open(link: old)
@@ -235,7 +235,7 @@ import Testing
             ann.see("Lamp", in: "main")
             ann.see(no: "Router", in: "main")
             let id = try await node.ctl(
-                "case create --title Invoice --message Why? --requester-address bo@kund.example",
+                "case create --title Invoice --text Why? --requester-email bo@kund.example",
                 as: node.client(require(ann.cookies["session"]))
             )[0]["id"].text
             check(
@@ -258,13 +258,13 @@ import Testing
             check(try await node.ctl("requester list"), is: [])
 
             // The case gets another customer while Ann has its link open.
-            try await node.ctl("case comment \(id) --text 'It is paid.'", as: sam)
+            try await node.ctl("case reply \(id) --text 'It is paid.'", as: sam)
             let (former, email) = (
                 Session(node), try await outbox.email { $0.text.contains("It is paid.") }
             )
             try await former.open(link: email.text.match(#"http\S+/case#\S+"#))
             former.see("Tallvik Fibre")
-            try await node.ctl("case update \(id) --requester-address bo@kund.example", as: sam)
+            try await node.ctl("case update \(id) --requester-email bo@kund.example", as: sam)
             try await former.visit(former.path, status: 404)
             check(former.path, is: "/my/\(id)")
             former.see(["This link no longer opens the case"], in: "h1")
@@ -338,7 +338,7 @@ import Testing
     private func furnish(_ node: TestNode) async throws -> Outbox {
         try await node.add("eva") { $0.email = "eva@example.com" }
         try await node.receive(email: "From: ann@kund.example\nSubject: Lamp\n\nIt is dark.")
-        try await node.set("centre-name", to: "Tallvik Fibre")
+        try await node.set("company-name", to: "Tallvik Fibre")
         try await node.ctl("queue set default --address help@example.com")
         return try await node.openOutbox()
     }

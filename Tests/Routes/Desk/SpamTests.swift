@@ -16,7 +16,7 @@ import Testing
             eva.see("The sender is no longer blocked.", in: "#strip")
             try await mark()
             try await office.mail("More pills")
-            try await sam.visit("/desk/bin/\(id)")
+            try await sam.visit("/desk/trash/\(id)")
             sam.see("Marked as spam by Eva Lind", in: "#log")
             sam.see("Spam: kim@kund.example is blocked", in: "a:has-text('More pills')")
 
@@ -44,7 +44,7 @@ import Testing
                 )
             }
             let spam = try await write(for: "pills")
-            try await centre.ctl("case spam \(spam)")
+            try await centre.ctl("case mark-spam \(spam)")
             check(try await centre.show(spam)["status"], is: "deleted")
             check(try await centre.show(write(for: "ann"))["status"], is: "new")
         }

@@ -10,13 +10,13 @@ import Testing
 
     @Test func noReaderGetsMarkupAndACustomersTextIsNone() async throws {
         try await withOffice { office, node in
-            try await node.set("centre-name", to: "*Lamps* [Co](https://x.example)")
+            try await node.set("company-name", to: "*Lamps* [Co](https://x.example)")
             try await node.set("signature", to: "_Regards_\n{company}")
             let (outbox, id) = try await (office.openOutbox(), office.open("Dark hall"))
             let text =
                 #"Type p\*w\_1 **today**: https://a.example/Router_(TP-500)"#
                 + "\n\n- [Manual](https://a.example/\(repeated("m", 200))(2).pdf)"
-            try await node.ctl("case comment \(id) --text", text, as: office.eva)
+            try await node.ctl("case reply \(id) --text", text, as: office.eva)
             let email = try await outbox.email { $0.text.contains("Type p*w_1 today: ") }
             check(email.text, has: "Regards\n*Lamps* [Co](https://x.example)")
             check(email.html, has: #"href="https://a.example/Router_(TP-500)""#)
@@ -28,7 +28,7 @@ import Testing
             sam.see("Type p*w_1 today: https://a.example/Router_(TP-500) Manual", in: "#cases")
             sam.see(no: "](", in: "#cases")
             try await until("the search knows the reply") {
-                try await sam.visit("/find?q=today")
+                try await sam.visit("/search?q=today")
                 return sam.texts("#hits").joined().contains("Type p*w_1 today")
             }
 
@@ -46,7 +46,7 @@ import Testing
             )
             check(try await office.shown(logged[0]["id"].text)["title"], is: "Door stuck")
 
-            try await node.ctl("requester add ann --address ann@home.example")
+            try await node.ctl("requester add ann --email ann@home.example")
             let ann = try await node.client(for: "ann")
             let own = try await node.ctl("case create --title Lamp --text", "**[a](/b)**", as: ann)
             try await sam.visit("/desk/all/\(own[0]["id"].text)")
@@ -67,7 +67,7 @@ import Testing
             try node.directory.write(Self.picture, to: "shot.gif")
             try node.directory.write("No. 7", to: "waybill.txt")
             let files = "--attach waybill.txt --attach shot.gif"
-            try await node.ctl("case comment \(id) \(files) --text", Self.withImage, as: office.eva)
+            try await node.ctl("case reply \(id) \(files) --text", Self.withImage, as: office.eva)
             let email = try await outbox.email { $0.text.contains("See:\n[the switch]") }
             check(email.html, has: #"src="cid:file-1@casecluster""#)
             check(email.raw, has: "multipart/related")
@@ -108,7 +108,7 @@ import Testing
             let chat = try await node.beginChat("It is dark", ["address": "ann@kund.example"])
             for number in 0..<2 {
                 try node.directory.write("\(Self.picture) \(number)", to: "shot.gif")
-                let command = "case comment \(chat.id) --attach shot.gif --text"
+                let command = "case reply \(chat.id) --attach shot.gif --text"
                 try await node.ctl(command, Self.withImage, as: office.sam)
             }
             node.advance(by: .hours(1))
@@ -120,7 +120,7 @@ import Testing
 
     @Test func aSignatureWithoutAnAgentKeepsItsMarkupWhole() async throws {
         try await withOffice { _, node in
-            try await node.set("centre-name", to: "Tallvik")
+            try await node.set("company-name", to: "Tallvik")
             try await node.set("signature", to: "**{agent}** at _{company}_")
             let eva = try await node.signIn("eva")
             try await eva.visit("/email/frame?kind=acknowledgement")
@@ -146,8 +146,8 @@ import Testing
             let (outbox, id) = try await (office.openOutbox(), office.open("Dark hall"))
             try node.directory.write(Self.picture, to: "shot.gif")
             let commands = [
-                "case schedule-reply \(id) --at 2h",
-                "case create --title Switch --requester-address ben@kund.example --send",
+                "case send-later \(id) --at 2h",
+                "case create --title Switch --requester-email ben@kund.example --send",
             ]
             for (index, command) in commands.enumerated() {
                 let text = "Number \(index). \(Self.withImage)"

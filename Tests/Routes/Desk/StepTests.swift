@@ -6,14 +6,14 @@ import Testing
     @Test func stepsWorkWithoutScripts() async throws {
         try await withOffice { office, node in
             let (sam, id) = try await (node.signIn("sam"), office.mail("Buy now"))
-            try await sam.visit("/desk/waiting/\(id)")
+            try await sam.visit("/desk/unassigned/\(id)")
             try await sam.press("Move to Trash", in: "main")
             try await sam.press("Restore", in: "#strip")
             sam.see(["Case restored"], in: "#strip")
             for (action, refusal) in [
                 ("close", "This field is required."), ("erase", "Tick the box to confirm."),
             ] {
-                try await sam.visit("/desk/waiting/\(id)")
+                try await sam.visit("/desk/unassigned/\(id)")
                 try await sam.submit(in: "#do-\(action)")
                 sam.see([refusal], in: "#do-\(action) .field [role=alert]")
                 let field = try sam.find("#do-\(action) [aria-invalid]")
@@ -32,7 +32,7 @@ import Testing
             let ready = Locked(0)
             @Sendable func reply(as name: String) async throws -> Int {
                 let session = try await node.signIn(name)
-                try await session.visit("/desk/waiting/\(id)")
+                try await session.visit("/desk/unassigned/\(id)")
                 ready.withLock { $0 += 1 }
                 try await until("both have the page") { ready.value == 2 }
                 try await session.press("Send and keep open", ["text": "I am \(name)."])

@@ -8,7 +8,7 @@ import Testing
             let eva = try await node.signIn("eva")
             let id = try await office.open("Wrong invoice", in: eva)
             eva.see(0, of: "#aids")
-            try await node.set("desk-address", to: "https://help.example.com")
+            try await node.set("public-url", to: "https://help.example.com")
             try await node.ctl(
                 "article add refund --title Refund --public --text '## Refunds\n\nIn 5 days.'"
             )
@@ -35,7 +35,7 @@ import Testing
     @Test func onlyTheCustomersWordsAreMatchedAndInTheirLanguage() async throws {
         try await withOffice { office, node in
             let outbox = try await office.openOutbox()
-            try await node.ctl("settings set acknowledge on")
+            try await node.ctl("settings set send-acknowledgement on")
             try await node.ctl("article add wifi --title 'Restart the router' --written-in en")
             try await node.ctl("article add natet --title 'Starta om din router' --written-in sv")
             try await node.ctl(
@@ -45,7 +45,7 @@ import Testing
                 let id = try await office.mail(subject, text: text)
                 var request = SuggestRequest()
                 request.caseID = try CaseID(checking: id)
-                return try await office.eva.assistant.suggest(request).articles.map(\.id)
+                return try await office.eva.assistant.suggest(request).articles.map(\.slug)
             }
             check(try await suggested("Router", "How can I restart the router?"), is: ["wifi"])
             try await outbox.email { _ in true }

@@ -11,27 +11,36 @@ import Testing
             try await node.add("nils") { $0.teams = ["support"] }
             try await office.eva.directory.setPresence(.available)
             let (sam, nils) = try await (node.signIn("sam"), node.signIn("nils"))
-            try await sam.visit("/board")
+            try await sam.visit("/dashboard")
             try await sam.wait(for: "Each agent has three cases", in: "#board")
-            let hers = try await node.ctl("case list --owner eva", as: office.sam).texts("id")
+            let hers = try await node.ctl("case list --assignee eva", as: office.sam).texts("id")
             _ = try require(hers.count == 3 ? hers : nil, "Eva has \(hers)")
             try await office.eva.directory.setPresence(.away)
 
             try await nils.visit("/desk/queue.support/\(hers[0])")
             try await nils.press("Assign to me", in: "#moves")
-            check(try await office.shown(hers[0]).pick("status", "owner"), is: ["open", "nils"])
+            check(try await office.shown(hers[0]).pick("status", "assignee"), is: ["open", "nils"])
             try await nils.visit("/desk/queue.support/\(hers[1])")
             try await nils.press("Tomorrow", in: "#do-park")
-            check(try await office.shown(hers[1]).pick("status", "owner"), is: ["parked", "nils"])
+            check(
+                try await office.shown(hers[1]).pick("status", "assignee"),
+                is: ["parked", "nils"]
+            )
 
             // A case that Eva has accepted stays hers.
             try await node.ctl("case accept \(hers[2])", as: office.eva)
             try await nils.visit("/desk/queue.support/\(hers[2])")
             nils.see(no: "Assign to me", in: "#moves")
             try await nils.press("Send", ["text": "Here is how."])
-            check(try await office.shown(hers[2]).pick("status", "owner"), is: ["pending", "eva"])
+            check(
+                try await office.shown(hers[2]).pick("status", "assignee"),
+                is: ["pending", "eva"]
+            )
             try await nils.press(nils.find("#moves button[data-key=S]"))
-            check(try await office.shown(hers[2]).pick("status", "owner"), is: ["resolved", "eva"])
+            check(
+                try await office.shown(hers[2]).pick("status", "assignee"),
+                is: ["resolved", "eva"]
+            )
         }
     }
 
@@ -39,11 +48,11 @@ import Testing
         try await withOffice { office, node in
             try await node.add("nils") { $0.teams = ["support"] }
             let (nils, id) = (try await node.signIn("nils"), office.cases[0])
-            try await nils.visit("/desk/waiting/\(id)")
+            try await nils.visit("/desk/unassigned/\(id)")
             try await office.eva.directory.setPresence(.available)
-            try await until("Eva gets it") { try await office.shown(id)["owner"] == "eva" }
+            try await until("Eva gets it") { try await office.shown(id)["assignee"] == "eva" }
             try await nils.press("Send", ["text": "Restart the router."])
-            check(try await office.shown(id).pick("status", "owner"), is: ["pending", "nils"])
+            check(try await office.shown(id).pick("status", "assignee"), is: ["pending", "nils"])
         }
     }
 
@@ -52,14 +61,14 @@ import Testing
             try await node.ctl("queue set support --chats-only")
             try await office.eva.directory.setPresence(.available)
             let sam = try await node.signIn("sam")
-            try await sam.visit("/board")
+            try await sam.visit("/dashboard")
             try await sam.wait(for: "This queue auto-assigns chats only", in: "#board")
             let admin = try await node.signIn("admin")
             try await admin.visit("/settings/queues")
             try await admin.click("support", in: "main")
             try await admin.submit(["Auto-assign chats only": ""])
             try await until("Eva gets an email") {
-                try await office.shown(office.cases[0])["owner"] == "eva"
+                try await office.shown(office.cases[0])["assignee"] == "eva"
             }
         }
     }
@@ -69,9 +78,9 @@ import Testing
             try await office.openOutbox()
             try await node.ctl("queue add billing --team support")
             let id = try await office.mail("Parcel delivered")
-            try await node.ctl("case transfer-queue \(id) --to billing", as: office.eva)
+            try await node.ctl("case transfer-to-queue \(id) --to billing", as: office.eva)
             try await node.ctl("case resolve \(id)", as: office.eva)
-            check(try await office.shown(id).pick("status", "owner"), is: ["resolved", "eva"])
+            check(try await office.shown(id).pick("status", "assignee"), is: ["resolved", "eva"])
             check(try await office.said(id), is: [])
             let total = try await node.ctl("stats --total", as: office.sam)[0]
             check(total.pick("thanks", "resolved"), is: [1, 0])
@@ -81,12 +90,12 @@ import Testing
                 try await ["closed", "archived"].contains(office.shown(id)["status"].text)
             }
             for queue in ["support", "billing"] {
-                try await node.ctl("queue set \(queue) --acknowledge")
+                try await node.ctl("queue set \(queue) --send-acknowledgement")
             }
             try await node.ctl("trigger add Parcels --word parcel --queue support")
             let next = try await office.mail("Re: Parcel", answers: id, text: "The parcel is wet.")
             check(
-                try await office.shown(next).pick("status", "owner", "queue"),
+                try await office.shown(next).pick("status", "assignee", "queue"),
                 is: ["assigned", "eva", "billing"]
             )
             check(try await office.said(next), is: [])
@@ -112,14 +121,17 @@ import Testing
                     let listed = try await lists(of: [eva, nils, bo], attending: [nils, bo])
                     return listed.first { $0.id.description == id }
                 }
-                check(record.answerDueMs > 0, "“\(record.title)” has no SLA")
-                check(evas.contains(id) == (record.owner == "eva"), "“\(record.title)”: the owner")
+                check(record.responseDueAtMs > 0, "“\(record.title)” has no SLA")
+                check(
+                    evas.contains(id) == (record.assignee == "eva"),
+                    "“\(record.title)”: the assignee"
+                )
             }
             node.advance(by: .minutes(30))
             for id in evas {
                 try await until("Eva's case \(id) returns to her team") {
                     try await lists(of: [nils], attending: [nils]).contains {
-                        $0.id.description == id && $0.answerDueMs > 0
+                        $0.id.description == id && $0.responseDueAtMs > 0
                     }
                 }
             }
@@ -139,7 +151,7 @@ import Testing
         try await node.set("sla", to: "first_response 4h, next_response 4h")
         try await node.set("acknowledge", to: "on")
         try await node.ctl(
-            "article add fuse --public --automatic --title 'Change a fuse' --text 'Turn the lamp off, and change the fuse.' --question",
+            "article add fuse --public --ai-approved --title 'Change a fuse' --text 'Turn the lamp off, and change the fuse.' --question",
             Self.question
         )
         try await centre.ctl("trigger add Invoices --word invoice --queue billing")
@@ -150,7 +162,7 @@ import Testing
     private func casesThatReturn(to eva: CaseClient, _ centre: Centre) async throws -> [String] {
         var ids: [String] = []
         let steps: [(String, CaseOperation)] = [
-            ("asked", .comment("Which lamp?")), ("closed", .close(notes: "Done.")),
+            ("asked", .reply("Which lamp?")), ("closed", .close(notes: "Done.")),
         ]
         for (key, step) in steps {
             let sender = "\(key)@kund.example"
@@ -184,27 +196,27 @@ import Testing
             "dialledNumber": "\(Centre.number)",
         ]
         let call = try await centre.sam.intake.submit(.call(missed.bytes))
-        ids.append(try require(call.caseID).description)
+        ids.append(try require(call.id).description)
         let all = try await centre.sam.cases.list(.with { $0.pageSize = 100 }).cases
-        let posted = all.first { $0.requester.address == "form@kund.example" }
+        let posted = all.first { $0.requester.email == "form@kund.example" }
         ids.append(try require(posted).id.description)
-        for record in all where record.owner == PrincipalID.assistant.rawValue {
+        for record in all where record.assignee == UserID.assistant.rawValue {
             try await until("the AI agent replies or escalates") {
                 () -> Bool in
-                let entries = try await centre.sam.cases.history(record.id).entries
-                let owner = try await centre.sam.cases.get(record.id).owner
-                return owner != record.owner || entries.contains { $0.role == .aiAgent }
+                let entries = try await centre.sam.cases.listEntries(record.id).entries
+                let assignee = try await centre.sam.cases.get(record.id).assignee
+                return assignee != record.assignee || entries.contains { $0.role == .aiAgent }
             }
         }
         return ids
     }
 
-    /// The cases under "My cases" for `owners`, and under "Unassigned" for available agents.
-    private func lists(of owners: [CaseClient], attending: [CaseClient]) async throws -> [Case] {
+    /// The cases under "My cases" for `assignees`, and under "Unassigned" for available agents.
+    private func lists(of assignees: [CaseClient], attending: [CaseClient]) async throws -> [Case] {
         var found: [Case] = []
-        for owner in owners {
-            let mine = ListRequest.with { ($0.owner, $0.statuses) = ("me", [.assigned, .open]) }
-            found += try await owner.cases.list(mine).cases
+        for assignee in assignees {
+            let mine = ListRequest.with { ($0.assignee, $0.statuses) = ("me", [.assigned, .open]) }
+            found += try await assignee.cases.list(mine).cases
         }
         for agent in attending {
             found += try await agent.cases.list(.with { $0.statuses = [.new, .escalated] }).cases

@@ -30,7 +30,7 @@ import Testing
 
             try await node.grow(by: 30)
             for number in 0..<15 {
-                try await centre.sam.cases.execute(.comment("Reply \(number)"), on: caseID)
+                try await centre.sam.cases.execute(.reply("Reply \(number)"), on: caseID)
                 _ = try await say("Line \(number)")
             }
             let calls = try await node.deskCalls()
@@ -145,10 +145,10 @@ import Testing
             let id = try await office.open("Leaking roof")
             let caseID = try CaseID(checking: id)
             try await office.eva.cases.execute(
-                .proposeSolution(message: "It is mended."),
+                .resolve(message: "It is mended."),
                 on: caseID
             )
-            let kim = try await node.add("kim", .requester) { $0.addresses = ["kim@kund.example"] }
+            let kim = try await node.add("kim", .requester) { $0.emails = ["kim@kund.example"] }
             try await kim.cases.execute(.rejectSolution(reason: ""), on: caseID)
             try await eva.visit("/desk/mine/\(id)")
             eva.see("rejected", in: "#log > [data-unread]")
@@ -160,7 +160,7 @@ import Testing
         try await withOffice { office, node in
             let eva = try await node.signIn("eva")
             let id = try await office.open("Leaking roof", in: eva)
-            try await office.sam.cases.execute(.comment("I was faster"), on: CaseID(checking: id))
+            try await office.sam.cases.execute(.reply("I was faster"), on: CaseID(checking: id))
             try await eva.press("Send", ["text": "Too late"], in: "#composer")
             eva.see(["Sam Holm replied in the meantime."], in: "#notice > header > b")
         }

@@ -5,11 +5,11 @@ import Testing
 
 /// Cases reach somebody who can answer them, and none waits for ever.
 @Suite(.short) struct WorkingDayTests {
-    @Test func anOverdueCaseAlertsASupervisorAndStaysWithItsOwner() async throws {
+    @Test func anOverdueCaseAlertsASupervisorAndStaysWithItsAssignee() async throws {
         try await withOffice { office, node in
             try await node.ctl("agent add bea --role supervisor")
             try await node.ctl(
-                "queue set support --sla-target 'first_response 10m' --call-for-help --helper bea"
+                "queue set support --sla-target 'first_response 10m' --alert-when-overdue --supervisor bea"
             )
             let (eva, bea) = try await (node.signIn("eva"), node.signIn("bea"))
             let id = try await office.open("Late already", in: eva)
@@ -26,7 +26,7 @@ import Testing
             try await bea.press("Dismiss alert")
             bea.see(no: "Late already", in: "#cases")
             check(
-                try await office.shown(id).pick("status", "owner", "help_calls"),
+                try await office.shown(id).pick("status", "assignee", "alerts"),
                 is: ["open", "eva", []]
             )
         }
@@ -48,7 +48,7 @@ import Testing
             eva.see("Transferred to elsewhere by Eva Lind An invoice", in: "#log")
             try await eva.press("Take back", in: "#strip")
             eva.see("Open", in: "#moves .facts")
-            check(try await office.shown(id)["owner"], is: "eva")
+            check(try await office.shown(id)["assignee"], is: "eva")
 
             // A call that is meant for another team becomes a case in that team's queue.
             try await eva.visit("/new")
@@ -70,7 +70,7 @@ import Testing
     @Test func aThankYouIsResolvedWithoutAMessageUnlessMoreHasCome() async throws {
         try await withOffice { office, node in
             let (eva, id) = try await (node.signIn("eva"), office.open("Dark"))
-            try await node.ctl("case resolve \(id) --message 'Change the fuse.'", as: office.eva)
+            try await node.ctl("case resolve \(id) --text 'Change the fuse.'", as: office.eva)
             check(try await office.mail("Re: Dark", answers: id, text: "Thank you!"), is: id)
             try await eva.visit("/desk/mine/\(id)")
             eva.see("Thank you!", in: "#log")
@@ -86,7 +86,7 @@ import Testing
 
     @Test func anUnansweredQuestionReopensItsCase() async throws {
         try await withOffice { office, node in
-            try await node.ctl("queue set support --silence-after 2d")
+            try await node.ctl("queue set support --no-reply-timeout 2d")
             let eva = try await node.signIn("eva")
             try await office.open("Which lamp", in: eva)
             try await eva.press("Send", ["text": "Which lamp is it?"])
@@ -99,11 +99,11 @@ import Testing
 
     @Test func anAvailableAgentGetsCasesUpToTheMaximum() async throws {
         try await withOffice { _, node in
-            try await node.ctl("agent set eva --maximum 2")
+            try await node.ctl("agent set eva --case-limit 2")
             let (eva, sam) = try await (node.signIn("eva"), node.signIn("sam"))
             try await eva.press("Available", in: "#availability")
             eva.see("Available", in: "#availability summary")
-            try await sam.visit("/board")
+            try await sam.visit("/dashboard")
             try await sam.wait(for: "All agents are at their maximum", in: "#board")
             try await eva.click("My cases")
             eva.see(2, of: "#cases li[id]")
@@ -139,7 +139,7 @@ import Testing
                         in: "[data-key=E] + #do-escalate"
                     )
                     agent.see("escalated", in: "#strip")
-                    try await sam.visit("/desk/waiting/\(agent.caseID)")
+                    try await sam.visit("/desk/unassigned/\(agent.caseID)")
                     try await resolve(sam)
                     continue
                 }
@@ -156,7 +156,7 @@ import Testing
             )
             check(try await takeNext(agent, from: "mine"))
             try await resolve(agent)
-            try await sam.visit("/board")
+            try await sam.visit("/dashboard")
             try await sam.wait(for: "No unassigned cases.", in: "#board")
             let resolved = try await node.ctl(
                 "case list --status resolved --limit 100",
@@ -208,7 +208,7 @@ import Testing
             "subject": "\(title)", "summary": "Calls back when there is news."}
             """
         switch number % 3 {
-        case 0: return .mail(Array(email.utf8))
+        case 0: return .email(Array(email.utf8))
         case 1: return .chat(Array(chat.utf8))
         default: return .call(Array(call.utf8))
         }

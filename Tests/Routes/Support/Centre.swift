@@ -43,7 +43,9 @@ struct Centre {
 
     /// A case's entries as the HTTP API returns them.
     func history(_ id: String, as caller: CaseClient? = nil) async throws -> JSON {
-        try await node.call("Cases/History", ["case_id": .string(id)], as: caller ?? sam)["entries"]
+        try await node.call("Cases/ListEntries", ["case_id": .string(id)], as: caller ?? sam)[
+            "entries"
+        ]
     }
 
     @discardableResult
@@ -77,7 +79,7 @@ struct Centre {
             "Message-ID: <\(key)@kund.example>", "Content-Type: text/plain; charset=utf-8", "",
             text, "",
         ]
-        return try await node.receive(email: (headers + lines).joined(separator: "\n")).caseID?
+        return try await node.receive(email: (headers + lines).joined(separator: "\n")).id?
             .description ?? ""
     }
 
@@ -87,7 +89,7 @@ struct Centre {
             "callID": "\(UUID())", "event": "newCall", "callerNumber": "\(number)",
             "dialledNumber": "+46771223344",
         ]
-        return try require(await sam.intake.submit(.call(event.bytes)).caseID).description
+        return try require(await sam.intake.submit(.call(event.bytes)).id).description
     }
 
     /// Posts an event of an incoming call to the webhook at `path`.

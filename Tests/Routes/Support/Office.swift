@@ -48,7 +48,7 @@ final class Office {
         )
         try await node.set("default-queue", to: "support")
         eva = try await node.add("eva") {
-            ($0.teams, $0.displayName, $0.maximum) = (["support"], "Eva Lind", 1_000)
+            ($0.teams, $0.displayName, $0.caseLimit) = (["support"], "Eva Lind", 1_000)
         }
         sam = try await node.add("sam", .supervisor) {
             ($0.teams, $0.displayName) = (["support"], "Sam Holm")
@@ -58,8 +58,8 @@ final class Office {
                 From: \(sender)\nSubject: \(subject)\nContent-Type: text/plain; charset=utf-8
                 X-Auto-Response-Suppress: All\n\n\(text)
                 """
-            let made = try await sam.intake.submit(.mail(Array(email.utf8)), queue: "support")
-            cases.append(try require(made.caseID).description)
+            let made = try await sam.intake.submit(.email(Array(email.utf8)), queue: "support")
+            cases.append(try require(made.id).description)
         }
         try await sam.cases.execute(
             .update(.with { $0.priority = .urgent }),
@@ -80,7 +80,7 @@ final class Office {
             From: Kim Ek <kim@kund.example>\nTo: support@example.com\nSubject: \(subject)
             Message-ID: \(messageID)\n\(thread)\n\(text)\n
             """
-        let id = try require(await node.receive(email: email).caseID).description
+        let id = try require(await node.receive(email: email).id).description
         messageIDs[id] = messageID
         return id
     }

@@ -47,7 +47,7 @@ extension TestNode {
     ) async throws -> (id: String, visitor: CaseClient) {
         let usual: JSON = ["widget": "shop", "key": "\(UUID())", "text": .string(text)]
         let receipt = try await call(
-            "Visitors/Begin",
+            "Visitors/Start",
             usual.merging(fields),
             as: client("none"),
             at: at

@@ -5,7 +5,7 @@ import ProcessSupport
 import Testing
 
 extension TestNode {
-    /// Takes in an email, as the principal `door` with the role intake.
+    /// Takes in an email, as the user `door` with the role intake.
     @discardableResult
     func receive(email: String, queue: String = "") async throws -> SubmitResponse {
         if intakeToken.value == nil {
@@ -13,9 +13,9 @@ extension TestNode {
             intakeToken.withLock { $0 = token }
         }
         let response = try await client(#require(intakeToken.value)).intake
-            .submit(.mail(Array(email.utf8)), queue: queue)
+            .submit(.email(Array(email.utf8)), queue: queue)
         // Tests count on the next case being the newer one, also in another shard.
-        try await leaveTick(of: response.caseID, at: node.time)
+        try await leaveTick(of: response.id, at: node.time)
         return response
     }
 
@@ -24,8 +24,8 @@ extension TestNode {
     func openOutbox() async throws -> Outbox {
         let path = directory.path + "/outbox"
         try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: true)
-        try await set("mail-relay", to: path)
-        try await set("desk-address", to: address)
+        try await set("email-relay", to: path)
+        try await set("public-url", to: address)
         return Outbox(path: path)
     }
 }

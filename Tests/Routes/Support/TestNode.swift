@@ -85,12 +85,12 @@ final class TestNode: Sendable {
         CaseClient(local: node.localCalls.channel(), token: token, deadline: patience)
     }
 
-    /// Adds a principal, and returns a client with its token. Staff join the default team.
+    /// Adds a user, and returns a client with its token. Staff join the default team.
     @discardableResult
     func add(
         _ name: String,
         _ role: Role = .agent,
-        _ adjust: (inout Principal) -> Void = { _ in }
+        _ adjust: (inout User) -> Void = { _ in }
     ) async throws -> CaseClient {
         client(try await admin.add(name, role, adjust))
     }

@@ -11,9 +11,9 @@ import Testing
 
     private static let id = CaseID(tick: 5_000_000, shard: ShardID(1), sequence: 1)
     private static let team = TeamID("support")
-    private static let queue = QueueFacts(id: QueueID("mail"), team: team)
-    private static let kim = Actor(id: PrincipalID("mailto:kim@example.org"), role: .requester)
-    private static let anna = Actor(id: PrincipalID("anna"), role: .agent, teams: [team])
+    private static let queue = QueueRef(id: QueueID("mail"), team: team)
+    private static let kim = Actor(id: UserID("mailto:kim@example.org"), role: .requester)
+    private static let anna = Actor(id: UserID("anna"), role: .agent, teams: [team])
 
     private func verdict(_ history: [Step]) -> Verdict {
         LinearizabilityChecker(CaseHistoryModel(Self.id)).check(history)
@@ -39,19 +39,19 @@ import Testing
     private func creation() -> Step {
         let new = NewCase(
             title: "Lamp",
-            requester: Requester(principal: Self.kim.id),
+            requester: Requester(identity: Self.kim.id),
             channel: .email,
             firstMessage: CaseMessage(text: "It is dark."),
             queue: Self.queue
         )
-        let made = CaseOutput.accepted(version: 1, status: .new, owner: nil)
+        let made = CaseOutput.accepted(version: 1, status: .new, assignee: nil)
         return Step(command(Self.kim, .create(new)), made, from: 0, to: 1)
     }
 
     private func comment(_ version: UInt64, _ from: Int64, _ to: Int64) -> Step {
         Step(
-            command(Self.kim, .comment(CaseMessage(text: "hello"))),
-            .accepted(version: version, status: .new, owner: nil),
+            command(Self.kim, .reply(CaseMessage(text: "hello"))),
+            .accepted(version: version, status: .new, assignee: nil),
             from: from,
             to: to
         )
@@ -60,7 +60,7 @@ import Testing
     private func take(_ version: UInt64, _ from: Int64, _ to: Int64) -> Step {
         Step(
             command(Self.anna, .assignToMe),
-            .accepted(version: version, status: .open, owner: Self.anna.id),
+            .accepted(version: version, status: .open, assignee: Self.anna.id),
             from: from,
             to: to
         )
@@ -68,8 +68,8 @@ import Testing
 
     private func solve(_ version: UInt64, _ from: Int64, _ to: Int64) -> Step {
         Step(
-            command(Self.anna, .proposeSolution(note: "n", message: "m")),
-            .accepted(version: version, status: .resolved, owner: Self.anna.id),
+            command(Self.anna, .resolve(note: "n", message: "m")),
+            .accepted(version: version, status: .resolved, assignee: Self.anna.id),
             from: from,
             to: to
         )

@@ -20,7 +20,7 @@ import Testing
         )
         (options.slowMachineFactor, options.hasWatchers, options.proposalsMax) = (1, false, 4_096)
         (options.attemptTime, options.checksumEntries) = (100_000...400_000, 1_000)
-        (options.checkpointEntries, options.checkpointTicks, options.ownerLeaves) = (
+        (options.checkpointEntries, options.checkpointTicks, options.assigneeLeaves) = (
             1_000, 50, false
         )
         (options.nightSeconds, options.reopenWindow) = (1, TimeSpan(milliseconds: 500))
@@ -44,7 +44,7 @@ import Testing
         expectFailure("reads words for") { command, target in
             var command = command
             if command.actor.role == .intake {
-                command.actor = Actor(id: target.requester.principal, role: .requester)
+                command.actor = Actor(id: target.requester.identity, role: .requester)
             }
             return command
         }

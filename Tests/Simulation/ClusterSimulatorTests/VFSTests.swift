@@ -159,7 +159,7 @@ private final class Machine {
             let store = try ShardStore(at: machine.location("s"), shard: ShardID(1))
             machine.disk.operationsUntilCut = Int.random(in: 1...400, using: &random)
             for number in UInt64(1)...200 {
-                let entry = Entry(term: Term(1), index: LogIndex(number), payload: [])
+                let entry = LogEntry(term: Term(1), index: LogIndex(number), payload: [])
                 _ = try store.apply([entry])
                 last = LogIndex(number)
                 guard Int.random(in: 0..<10, using: &random) == 0 else { continue }

@@ -87,7 +87,7 @@ package final class FileSharing {
     /// if one conflicts with another holder.
     package func lockSlots(_ range: Range<Int>, exclusively: Bool, by holder: UInt64) -> Bool {
         for index in range {
-            if let owner = slots[index].exclusive, owner != holder { return false }
+            if let assignee = slots[index].exclusive, assignee != holder { return false }
             if exclusively, slots[index].shared.contains(where: { $0 != holder }) { return false }
         }
         for index in range {

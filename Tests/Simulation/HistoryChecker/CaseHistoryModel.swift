@@ -20,25 +20,25 @@ package enum CaseInput: Sendable {
     /// The coordinator archives the case.
     case archive
     /// The coordinator offers the case to an agent.
-    case offered(PrincipalID)
+    case offered(UserID)
     /// An agent does not accept an offered case in time.
     case offerEnded
-    /// The case is released because its owner is absent or was removed from the directory.
+    /// The case is released because its assignee is absent or was removed from the directory.
     case released
     /// A reply was delivered to the customer by mail.
     case delivered
     /// The delivery of a mail failed permanently.
     case deliveryFailed
     /// An agent was removed from the directory, which releases their cases.
-    case ownerGone(PrincipalID)
+    case assigneeGone(UserID)
     /// An agent was added to the directory again.
-    case ownerBack(PrincipalID)
+    case assigneeBack(UserID)
 }
 
 /// The result of an operation on a case.
 package enum CaseOutput: Hashable, Sendable {
     /// The command was executed.
-    case accepted(version: UInt64, status: CaseStatus, owner: PrincipalID?)
+    case accepted(version: UInt64, status: CaseStatus, assignee: UserID?)
     /// A business rule rejected the command.
     case refused(CaseRefusal)
     /// The result of a read. Nil means that the case does not exist.
@@ -50,7 +50,7 @@ package struct CaseView: Hashable, Sendable {
     /// The number of accepted commands.
     package var version: UInt64
     package var status: CaseStatus
-    package var owner: PrincipalID?
+    package var assignee: UserID?
     package var title: String
     /// The number of entries in the case's history.
     package var entryCount: UInt64
@@ -58,13 +58,13 @@ package struct CaseView: Hashable, Sendable {
     package init(
         version: UInt64,
         status: CaseStatus,
-        owner: PrincipalID?,
+        assignee: UserID?,
         title: String,
         entryCount: UInt64
     ) {
         self.version = version
         self.status = status
-        self.owner = owner
+        self.assignee = assignee
         self.title = title
         self.entryCount = entryCount
     }
@@ -72,7 +72,7 @@ package struct CaseView: Hashable, Sendable {
     package init(_ record: CaseRecord) {
         version = record.version
         status = record.status
-        owner = record.owner
+        assignee = record.assignee
         title = record.title
         entryCount = record.entryCount
     }
@@ -88,13 +88,13 @@ package struct CaseHistoryModel: SequentialModel {
     package struct State: Hashable, Sendable {
         /// Nil until the case is created.
         var record: CaseRecord?
-        /// The principals removed from the directory, sorted.
-        var gone: [PrincipalID] = []
+        /// The users removed from the directory, sorted.
+        var gone: [UserID] = []
     }
 
     /// The fixed time that the model uses as the current time.
     private static let now = Timestamp(millisecondsSince1970: 1_750_000_000_000)
-    private static let system = Actor(id: PrincipalID("system"), role: .system)
+    private static let system = Actor(id: UserID("system"), role: .system)
     private let id: CaseID
     private let service: [QueueID: QueueService]
     /// The state before the case is created.
@@ -133,13 +133,13 @@ package struct CaseHistoryModel: SequentialModel {
             return byTimer(state, .closeByTimer(asOf: .distantFuture), output)
         case .resumeByTimer: return byTimer(state, .resume, output)
         case .reminded: return byTimer(state, .remind, output)
-        case .noAnswer: return byTimer(state, .noAnswer, output)
-        case .calledForHelp: return byTimer(state, .callForHelp(.urgent), output)
+        case .noAnswer: return byTimer(state, .noReply, output)
+        case .calledForHelp: return byTimer(state, .supervisorAlert(.urgent), output)
         case .archive:
             return byTimer(state, .archive(boundary: .distantFuture), output)
         case .offered(let agent):
             let teams = state.record.map { [$0.team] } ?? []
-            let facts = AgentFacts(id: agent, role: .agent, teams: teams)
+            let facts = AgentInfo(id: agent, role: .agent, teams: teams)
             return byTimer(state, .assign(facts), output)
         case .offerEnded: return byTimer(state, .decline(reason: ""), output)
         case .released: return byTimer(state, .release(note: "gone"), output)
@@ -149,16 +149,16 @@ package struct CaseHistoryModel: SequentialModel {
             // so try both possibilities.
             return byTimer(state, .deliveryFailed(Self.report("no")), output)
                 ?? byTimer(state, .deliveryFailed(Self.report("no", isAnswer: false)), output)
-        case .ownerGone(let owner):
+        case .assigneeGone(let assignee):
             var next = state
-            if !next.gone.contains(owner) {
-                next.gone = (next.gone + [owner]).sorted { $0.rawValue < $1.rawValue }
+            if !next.gone.contains(assignee) {
+                next.gone = (next.gone + [assignee]).sorted { $0.rawValue < $1.rawValue }
             }
-            guard state.record?.owner == owner else { return next }
+            guard state.record?.assignee == assignee else { return next }
             return byTimer(next, .release(note: "gone"), nil) ?? next
-        case .ownerBack(let owner):
+        case .assigneeBack(let assignee):
             var next = state
-            next.gone.removeAll { $0 == owner }
+            next.gone.removeAll { $0 == assignee }
             return next
         }
     }
@@ -192,9 +192,9 @@ package struct CaseHistoryModel: SequentialModel {
             salt: [UInt8](repeating: 0, count: CaseLimits.saltBytes),
             mail: record.noReply.flatMap { noReply in
                 noReply.mailDomain.isEmpty
-                    ? nil : MailFacts(domain: noReply.mailDomain, incarnation: 1)
+                    ? nil : MailContext(domain: noReply.mailDomain, incarnation: 1)
             },
-            assignment: AssignmentFacts(offerTime: .seconds(1))
+            assignment: AssignmentContext(acceptTimeout: .seconds(1))
         )
         let facts = facts(of: state, command)
         // Apply timer commands at `distantFuture`, so that they are always due. Apply mail delivery
@@ -211,13 +211,13 @@ package struct CaseHistoryModel: SequentialModel {
     }
 
     private func answer(_ receipt: CaseReceipt) -> CaseOutput {
-        .accepted(version: receipt.version, status: receipt.status, owner: receipt.owner)
+        .accepted(version: receipt.version, status: receipt.status, assignee: receipt.assignee)
     }
 
-    private func facts(of state: State, _ command: CaseCommand) -> ShardFacts {
-        let owner = state.record?.owner ?? state.record?.moved?.owner
-        return ShardFacts(
-            ownerIsGone: owner.map { state.gone.contains($0) } ?? false,
+    private func facts(of state: State, _ command: CaseCommand) -> ShardContext {
+        let assignee = state.record?.assignee ?? state.record?.moved?.assignee
+        return ShardContext(
+            assigneeIsGone: assignee.map { state.gone.contains($0) } ?? false,
             candidateIsGone: state.gone.contains(command.candidate),
             service: service
         )
@@ -229,7 +229,7 @@ package struct CaseHistoryModel: SequentialModel {
         if case .refused(.invalid("until", _)) = output { return state }
         // A move to another queue can be undone for only ten minutes. The model ignores time, so it
         // always allows this refusal.
-        if case .refused(.notOwner(.takeBack)) = output { return state }
+        if case .refused(.notAssignee(.undoTransfer)) = output { return state }
         let facts = facts(of: state, command)
         switch CaseMachine.step(state.record, command, at: Self.now, facts: facts, newID: id) {
         case .success(let step):
@@ -252,7 +252,7 @@ package struct CaseHistoryModel: SequentialModel {
         record.updatedAt = Self.now
         record.queuedAt = Self.now
         if record.resolvedAt != nil { record.resolvedAt = Self.now }
-        if record.dueAt != nil { record.dueAt = Self.now }
+        if record.nextTimerAt != nil { record.nextTimerAt = Self.now }
         record.noReply?.since = Self.now
         if record.noReply?.remindAt != nil { record.noReply?.remindAt = Self.now }
         record.deletion?.at = Self.now
@@ -268,7 +268,7 @@ package struct CaseHistoryModel: SequentialModel {
         if record.closedAt != nil { record.closedAt = Self.now }
         if record.archivedAt != nil { record.archivedAt = Self.now }
         if record.firstResponseAt != nil { record.firstResponseAt = Self.now }
-        record.ownedSince = nil
+        record.assignedSince = nil
         record.backSince = nil
         record.waitsSince = record.deletion == nil ? nil : record.waitsSince.map { _ in Self.now }
         record.workedOnSince = nil

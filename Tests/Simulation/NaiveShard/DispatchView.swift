@@ -16,14 +16,14 @@ struct DispatchView {
         let (record, audit) = (step.record, step.audit)
         var item = DispatchCase(
             id: record.id,
-            status: record.isInCall && record.owner == nil ? .parked : record.status,
-            owner: record.owner,
+            status: record.isInCall && record.assignee == nil ? .parked : record.status,
+            assignee: record.assignee,
             queue: record.queue,
             team: record.team,
             priority: record.priority,
             queuedAt: record.queuedAt,
             returnedFrom: record.returnedFrom,
-            needsHelp: record.needsHelpSince != nil,
+            hasAlert: record.alertedSince != nil,
             isRinging: record.isRinging,
             escalationTarget: record.escalation?.target,
             declinedBy: record.declinedBy,
@@ -31,7 +31,7 @@ struct DispatchView {
             isChat: record.isLiveChat || record.isExternalChat
         )
         cases[item.id] = [.new, .escalated, .assigned, .open].contains(item.status) ? item : nil
-        item.declinedBy = audit.action == .decline ? audit.before?.owner : nil
+        item.declinedBy = audit.action == .decline ? audit.before?.assignee : nil
         feed.append(audit.before != nil || audit.version == 1 ? item : nil)
     }
 

@@ -30,12 +30,12 @@ struct NaiveShard {
 
     struct KnownClaim {
         var key: String
-        var channel: PrincipalID
+        var channel: UserID
         var contentHash: SHA256Digest
         var caseID: CaseID?
     }
 
-    static let system = Actor(id: PrincipalID("system"), role: .system)
+    static let system = Actor(id: UserID("system"), role: .system)
 
     let shard: ShardID
     var limits = Limits()
@@ -58,7 +58,7 @@ struct NaiveShard {
     var erasedAside: Set<CaseID> = []
     var keys: [Key] = []
     var claims: [KnownClaim] = []
-    var gone: Set<PrincipalID> = []
+    var gone: Set<UserID> = []
     var closed: [QueueID: Timestamp] = [:]
     var service: (version: UInt64, queues: [QueueID: QueueService]) = (0, [:])
     var timers: [(at: Timestamp, id: CaseID, kind: CaseTimer.Kind)] = []
@@ -111,23 +111,23 @@ struct NaiveShard {
                 .archive(boundary: boundary)
             }
             return swept(count, !closedBefore(boundary).isEmpty)
-        case .ownerGone(let epoch, let principal, let limit):
+        case .assigneeGone(let epoch, let user, let limit):
             guard admit(epoch) else { return .refused(.staleEpoch) }
-            gone.insert(principal)
-            let count = work(owned(by: principal), limit, index) { _ in
-                .release(note: "The owner was removed from the directory.")
+            gone.insert(user)
+            let count = work(owned(by: user), limit, index) { _ in
+                .release(note: "The assignee was removed from the directory.")
             }
-            return swept(count, !owned(by: principal).isEmpty)
-        case .ownerBack(let epoch, let principal):
+            return swept(count, !owned(by: user).isEmpty)
+        case .assigneeBack(let epoch, let user):
             guard admit(epoch) else { return .refused(.staleEpoch) }
-            gone.remove(principal)
+            gone.remove(user)
             return swept(0, false)
         case .offer(let epoch, let id, let agent, let reservation, let time):
             guard admit(epoch) else { return .refused(.staleEpoch) }
             guard reservation > reservationsEnded, let record = self[id] else {
                 return swept(0, false)
             }
-            let facts = AssignmentFacts(offerTime: time)
+            let facts = AssignmentContext(acceptTimeout: time)
             let count = work([record], 1, index, assignment: facts) { _ in .assign(agent) }
             return swept(count, false)
         case .endReservations(let epoch, let number):
@@ -204,7 +204,7 @@ struct NaiveShard {
             else { return swept(0, false) }
             amend(id) { _ in seen }
             return swept(1, false)
-        case .refuseMail(let key, _): return swept(refused.insert(key).inserted ? 1 : 0, false)
+        case .rejectEmail(let key, _): return swept(refused.insert(key).inserted ? 1 : 0, false)
         }
     }
 
@@ -231,13 +231,13 @@ struct NaiveShard {
                 case .close: .closeByTimer(asOf: asOf)
                 case .remind: .remind
                 case .call: .reportCall(CallReport(event: .timeout, at: asOf))
-                case .noReply, .assistant: .noAnswer
+                case .noReply, .assistant: .noReply
                 case .emailReplies: .emailReplies
-                case .sendReply: .sendScheduledReply(entry: 0)
+                case .sendReply: .sendNow(entry: 0)
                 case .decline: .decline(reason: "")
-                case .answer: .serviceLevel(.answer)
-                case .solution: .serviceLevel(.solution)
-                case .urgent: .callForHelp(.urgent)
+                case .answer: .sla(.answer)
+                case .solution: .sla(.solution)
+                case .urgent: .supervisorAlert(.urgent)
                 }
             if work([record], 1, index, { _ in action }) == 1 {
                 count += 1
@@ -262,11 +262,11 @@ struct NaiveShard {
     }
 
     private mutating func callForHelp(_ id: CaseID, _ action: CaseAction, _ index: UInt64) {
-        guard case .serviceLevel(let goal) = action,
+        guard case .sla(let goal) = action,
             let record = self[id], record.clock(goal)?.stage == .late,
-            service.queues[record.queue]?.callsForHelp == true
+            service.queues[record.queue]?.alertWhenOverdue == true
         else { return }
-        _ = work([record], 1, index) { _ in .callForHelp(HelpReason(late: goal)) }
+        _ = work([record], 1, index) { _ in .supervisorAlert(AlertReason(late: goal)) }
     }
 
     private mutating func end(_ result: DeliveryResult) -> Bool {
@@ -313,9 +313,9 @@ struct NaiveShard {
             .sorted { ($0.closedAt ?? .zero, $0.id) < ($1.closedAt ?? .zero, $1.id) }
     }
 
-    private func owned(by principal: PrincipalID) -> [CaseRecord] {
+    private func owned(by user: UserID) -> [CaseRecord] {
         cases.filter { record in
-            record.owner == principal
+            record.assignee == user
                 && [.assigned, .open, .parked, .pending].contains(record.status)
         }
         .sorted { ($0.status.rawValue, $0.id) < ($1.status.rawValue, $1.id) }
@@ -337,7 +337,7 @@ struct NaiveShard {
         _ records: [CaseRecord],
         _ limit: UInt32,
         _ index: UInt64,
-        assignment: AssignmentFacts? = nil,
+        assignment: AssignmentContext? = nil,
         _ action: (CaseRecord) -> CaseAction
     ) -> UInt32 {
         var count: UInt32 = 0
@@ -357,10 +357,10 @@ struct NaiveShard {
             if action == .remind,
                 let domain = record.noReply?.mailDomain, !domain.isEmpty
             {
-                command.mail = MailFacts(domain: domain, incarnation: epoch.incarnation)
+                command.mail = MailContext(domain: domain, incarnation: epoch.incarnation)
             }
             if action == .emailReplies, let domain = record.chat?.mailDomain, !domain.isEmpty {
-                command.mail = MailFacts(domain: domain, incarnation: epoch.incarnation)
+                command.mail = MailContext(domain: domain, incarnation: epoch.incarnation)
             }
             if case .accepted = carryOut(command) { count += 1 }
         }
@@ -416,7 +416,7 @@ struct NaiveShard {
     private mutating func once(_ command: CaseCommand, _ scope: IdempotencyScope) -> ShardResult {
         let isContact = command.actor.role == .intake || scope.isContact
         let known = keys.first {
-            $0.isContact == isContact && $0.scope.principal == scope.principal
+            $0.isContact == isContact && $0.scope.user == scope.user
                 && $0.scope.method == scope.method && $0.scope.key == scope.key
         }
         if let known {
@@ -436,7 +436,7 @@ struct NaiveShard {
 
     private mutating func claim(
         _ key: String,
-        _ channel: PrincipalID,
+        _ channel: UserID,
         _ hash: SHA256Digest
     ) -> ShardResult {
         if let known = claims.first(where: { $0.key == key && $0.channel == channel }) {
@@ -474,8 +474,9 @@ struct NaiveShard {
         let own = UInt64(shard.rawValue)
         var number = cases.last.map { $0.number.rawValue + 1 } ?? CaseNumber.first.rawValue
         while number % (shardCount ?? own + 1) != own { number += 1 }
-        let facts = ShardFacts(
-            ownerIsGone: (old?.owner ?? old?.moved?.owner).map { gone.contains($0) } ?? false,
+        let facts = ShardContext(
+            assigneeIsGone: (old?.assignee ?? old?.moved?.assignee).map { gone.contains($0) }
+                ?? false,
             candidateIsGone: gone.contains(command.candidate),
             service: service.queues,
             newNumber: CaseNumber(rawValue: number)
@@ -491,7 +492,7 @@ struct NaiveShard {
             && closed[step.record.queue].map { $0 > now } ?? false:
             return .refused(.queueClosed(step.record.queue))
         case .success(let step):
-            if command.action.name == .sendScheduledReply, let old {
+            if command.action.name == .sendNow, let old {
                 return sendScheduledReply(of: old, command)
             }
             if case .replyScheduled(let message) = step.events.first {

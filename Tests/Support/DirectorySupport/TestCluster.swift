@@ -12,7 +12,7 @@ package struct TestCluster {
     package var term = Term(1)
 
     package static let start = Timestamp(millisecondsSince1970: 1_750_000_000_000)
-    package static let admin = PrincipalID("root")
+    package static let admin = UserID("root")
 
     package init() {}
 
@@ -34,7 +34,7 @@ package struct TestCluster {
             shardCount: shards,
             members: (1...nodes).map { member($0) },
             admin: admin,
-            adminToken: NewToken(id: "t-root", secretHash: hash("root"), principal: admin)
+            adminToken: NewToken(id: "t-root", secretHash: hash("root"), user: admin)
         )
     }
 
@@ -52,15 +52,15 @@ package struct TestCluster {
     @discardableResult
     package mutating func apply(
         _ command: SystemCommand,
-        by principal: PrincipalID? = nil,
+        by user: UserID? = nil,
         scope: IdempotencyScope? = nil,
         condition: SystemCondition? = nil
     ) -> SystemResult {
         index = index.next
         let stamped = StampedSystemCommand(
             at: now,
-            by: principal,
-            origin: principal == nil ? "" : "192.0.2.1",
+            by: user,
+            origin: user == nil ? "" : "192.0.2.1",
             scope: scope,
             condition: condition,
             command: command
@@ -97,7 +97,7 @@ package struct TestCluster {
             command,
             by: Self.admin,
             scope: IdempotencyScope(
-                principal: Self.admin,
+                user: Self.admin,
                 method: "/test",
                 key: key,
                 requestHash: Self.hash(content)
@@ -129,17 +129,17 @@ extension SystemResult {
     }
 }
 
-extension DirectoryEntry {
-    package static func agent(_ id: String, teams: [String] = ["default"]) -> DirectoryEntry {
-        DirectoryEntry(
-            id: PrincipalID(id),
+extension UserRecord {
+    package static func agent(_ id: String, teams: [String] = ["default"]) -> UserRecord {
+        UserRecord(
+            id: UserID(id),
             role: .agent,
             teams: teams.map { TeamID($0) },
-            caseMaximum: 5
+            caseLimit: 5
         )
     }
 
-    package static func requester(_ id: String, contacts: [String]) -> DirectoryEntry {
-        DirectoryEntry(id: PrincipalID(id), role: .requester, contacts: contacts)
+    package static func requester(_ id: String, contacts: [String]) -> UserRecord {
+        UserRecord(id: UserID(id), role: .requester, contacts: contacts)
     }
 }

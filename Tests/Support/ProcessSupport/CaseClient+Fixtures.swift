@@ -1,23 +1,23 @@
 import CaseClient
 
 extension CaseClient {
-    /// Adds a principal and returns its token. Staff join the default team, AI agents the default queue.
+    /// Adds a user and returns its token. Staff join the default team, AI agents the default queue.
     package func add(
         _ name: String,
         _ role: Role,
-        _ adjust: (inout Principal) -> Void = { _ in }
+        _ adjust: (inout User) -> Void = { _ in }
     ) async throws -> String {
-        var principal = Principal()
-        principal.name = name
-        principal.role = role
+        var user = User()
+        user.name = name
+        user.role = role
         switch role {
-        case .requester: principal.addresses = ["\(name)@example.com"]
-        case .aiAgent: principal.queues = ["default"]
-        case .agent, .supervisor, .reviewer: principal.teams = ["default"]
+        case .requester: user.emails = ["\(name)@example.com"]
+        case .aiAgent: user.queues = ["default"]
+        case .agent, .supervisor, .reviewer: user.teams = ["default"]
         default: break
         }
-        adjust(&principal)
-        try await directory.put(principal)
+        adjust(&user)
+        try await directory.put(user)
         return try await directory.issueToken(for: name).secret
     }
 
@@ -42,10 +42,10 @@ extension CreateRequest {
     }
 
     /// A case that staff enter for a customer.
-    package static func entered(_ message: String, asOwner: Bool = false) -> CreateRequest {
+    package static func entered(_ message: String, asAssignee: Bool = false) -> CreateRequest {
         var draft = saying(message, title: message)
         draft.requester = .init(name: "Anna")
-        draft.asOwner = asOwner
+        draft.assignToMe = asAssignee
         return draft
     }
 }

@@ -12,41 +12,39 @@ extension AssistedCasesRequest: PagedRequest {}
 
 extension BulkRequest: KeyedRequest {}
 
-extension ChangeCustomerRequest: KeyedRequest {}
-
-extension ChangesRequest: PagedRequest {}
-
 extension CreateRequest: KeyedRequest {}
 
 extension ExecuteRequest: KeyedRequest {}
 
 extension ExportCustomerRequest: PagedRequest {}
 
-extension FindCustomersRequest: PagedRequest {}
-
 extension GetCustomerRequest: PagedRequest {}
-
-extension HistoryRequest: PagedRequest {}
 
 extension IssueTokenRequest: KeyedRequest {}
 
+extension ListArchiveRunsRequest: PagedRequest {}
+
 extension ListArticlesRequest: PagedRequest {}
+
+extension ListAuditLogRequest: PagedRequest {}
 
 extension ListCustomersRequest: PagedRequest {}
 
 extension ListDirectoryRequest: PagedRequest {}
 
+extension ListEntriesRequest: PagedRequest {}
+
+extension ListOutboxRequest: PagedRequest {}
+
 extension ListPublicArticlesRequest: PagedRequest {}
 
-extension ListRequest: PagedRequest {}
+extension ListRejectedRequest: PagedRequest {}
 
-extension MailsRequest: PagedRequest {}
+extension ListRequest: PagedRequest {}
 
 extension MergeCustomersRequest: KeyedRequest {}
 
 extension NameRequest: KeyedRequest {}
-
-extension NightsRequest: PagedRequest {}
 
 extension OpenLinkRequest: KeyedRequest {}
 
@@ -86,19 +84,12 @@ extension PutMailboxRequest: PutRequest {
     package var item: Mailbox { mailbox }
 }
 
-extension PutPrincipalRequest: KeyedRequest {}
-
-extension PutPrincipalRequest: PutRequest {
-    package static var itemField: String { "principal" }
-    package var item: Principal { principal }
-}
-
 extension PutProviderRequest: PutRequest {
     package static var itemField: String { "provider" }
-    package var item: MailProvider { provider }
+    package var item: EmailProvider { provider }
 }
 
-extension MailProvider: CallMessage {
+extension EmailProvider: CallMessage {
     /// Creates a message with no field set.
     public init() { self.init(name: "") }
 }
@@ -113,8 +104,8 @@ extension PutQueueRequest: PutRequest {
 extension PutSavedReplyRequest: KeyedRequest {}
 
 extension PutSavedReplyRequest: PutRequest {
-    package static var itemField: String { "reply" }
-    package var item: SavedReply { reply }
+    package static var itemField: String { "saved_reply" }
+    package var item: SavedReply { savedReply }
 }
 
 extension SavedReply: CallMessage {
@@ -139,6 +130,13 @@ extension PutTriggerRequest: PutRequest {
 extension Trigger: CallMessage {
     /// Creates a message with no field set.
     public init() { self.init(name: "") }
+}
+
+extension PutUserRequest: KeyedRequest {}
+
+extension PutUserRequest: PutRequest {
+    package static var itemField: String { "user" }
+    package var item: User { user }
 }
 
 extension PutViewRequest: KeyedRequest {}
@@ -174,8 +172,6 @@ extension Widget: CallMessage {
 
 extension ReassignAllRequest: PagedRequest {}
 
-extension RefusedRequest: PagedRequest {}
-
 extension RemoveViewRequest: KeyedRequest {}
 
 extension ReportCasesRequest: PagedRequest {}
@@ -186,11 +182,13 @@ extension RotateTokenKeyRequest: KeyedRequest {}
 
 extension SamplesRequest: KeyedRequest {}
 
+extension SearchCustomersRequest: PagedRequest {}
+
 extension SearchPublicArticlesRequest: PagedRequest {}
 
 extension SearchRequest: PagedRequest {}
 
-extension SendLineRequest: KeyedRequest {}
+extension SendMessageRequest: KeyedRequest {}
 
 extension SetLogoRequest: KeyedRequest {}
 
@@ -210,7 +208,11 @@ extension SignOutRequest: KeyedRequest {}
 
 extension SkipEventRequest: KeyedRequest {}
 
+extension StartRequest: KeyedRequest {}
+
 extension UndoCustomerMergeRequest: KeyedRequest {}
+
+extension UpdateCustomerRequest: KeyedRequest {}
 
 extension UpgradeRequest: KeyedRequest {}
 
@@ -220,31 +222,33 @@ extension ArticleVersionsResponse: PagedResponse {}
 
 extension AssistedCasesResponse: PagedResponse {}
 
-extension ChangesResponse: PagedResponse {}
-
 extension CustomerExport: PagedResponse {}
 
 extension CustomerResponse: PagedResponse {}
 
-extension FindCustomersResponse: PagedResponse {}
-
-extension HistoryResponse: PagedResponse {}
+extension ListArchiveRunsResponse: PagedResponse {}
 
 extension ListArticlesResponse: DirectoryPage {}
+
+extension ListAuditLogResponse: PagedResponse {}
 
 extension ListBlockedSendersResponse: DirectoryPage {}
 
 extension ListCustomersResponse: PagedResponse {}
 
+extension ListEntriesResponse: PagedResponse {}
+
 extension ListFieldsResponse: DirectoryPage {}
 
 extension ListMailboxesResponse: DirectoryPage {}
 
-extension ListPrincipalsResponse: DirectoryPage {}
+extension ListOutboxResponse: PagedResponse {}
 
 extension ListProvidersResponse: DirectoryPage {}
 
 extension ListQueuesResponse: DirectoryPage {}
+
+extension ListRejectedResponse: PagedResponse {}
 
 extension ListResponse: PagedResponse {}
 
@@ -256,15 +260,13 @@ extension ListTokensResponse: DirectoryPage {}
 
 extension ListTriggersResponse: DirectoryPage {}
 
+extension ListUsersResponse: DirectoryPage {}
+
 extension ListViewsResponse: DirectoryPage {}
 
 extension ListWebhooksResponse: DirectoryPage {}
 
 extension ListWidgetsResponse: DirectoryPage {}
-
-extension MailsResponse: PagedResponse {}
-
-extension NightsResponse: PagedResponse {}
 
 extension OpenQuestionsResponse: PagedResponse {}
 
@@ -272,8 +274,8 @@ extension PublicArticles: PagedResponse {}
 
 extension ReassignAllResponse: PagedResponse {}
 
-extension RefusedResponse: PagedResponse {}
-
 extension ReportCasesResponse: PagedResponse {}
+
+extension SearchCustomersResponse: PagedResponse {}
 
 extension SearchResponse: PagedResponse {}

@@ -50,7 +50,7 @@ package enum RequestLimits {
 extension AddQuestionRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
-        try LimitCheck.size(self.name.utf8.count, "name", max: 320)
+        try LimitCheck.size(self.slug.utf8.count, "slug", max: 320)
         try LimitCheck.size(self.question.utf8.count, "question", max: 1024)
     }
 }
@@ -64,21 +64,21 @@ extension AgentAction {
 
 extension Article {
     public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.name.utf8.count, "name", max: 100)
+        try LimitCheck.size(self.slug.utf8.count, "slug", max: 100)
         try LimitCheck.size(self.title.utf8.count, "title", max: 256)
         try LimitCheck.size(self.text.utf8.count, "text", max: 16384)
         try LimitCheck.size(self.language.utf8.count, "language", max: 35)
         try LimitCheck.items(self.questions.count, "questions", max: 1000)
         try LimitCheck.sizes(self.questions, "questions", max: 1024) { $0.utf8.count }
-        try LimitCheck.size(self.changedBy.utf8.count, "changed_by", max: 320)
-        try LimitCheck.size(self.changedByName.utf8.count, "changed_by_name", max: 320)
-        try LimitCheck.time(self.changedAtMs, "changed_at")
+        try LimitCheck.size(self.updatedBy.utf8.count, "updated_by", max: 320)
+        try LimitCheck.size(self.updatedByName.utf8.count, "updated_by_name", max: 320)
+        try LimitCheck.time(self.updatedAtMs, "updated_at")
     }
 }
 
 extension ArticleReference {
     public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.id.utf8.count, "id", max: 320)
+        try LimitCheck.size(self.slug.utf8.count, "slug", max: 320)
         try LimitCheck.size(self.title.utf8.count, "title", max: 1024)
     }
 }
@@ -95,8 +95,14 @@ extension ArticleUse {
 
 extension ArticleVersionsRequest {
     public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.name.utf8.count, "name", max: 320)
+        try LimitCheck.size(self.slug.utf8.count, "slug", max: 320)
         try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
+    }
+}
+
+extension AssignToMeAction {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.from.utf8.count, "from", max: 320)
     }
 }
 
@@ -126,22 +132,6 @@ extension BackupTarget {
         try LimitCheck.size(self.endpoint.utf8.count, "endpoint", max: 2048)
         try LimitCheck.size(self.region.utf8.count, "region", max: 320)
         try LimitCheck.size(self.accessKey.utf8.count, "access_key", max: 4096)
-    }
-}
-
-extension BeginRequest {
-    public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.widget.utf8.count, "widget", max: 320)
-        try LimitCheck.size(self.key.utf8.count, "key", max: 320)
-        try LimitCheck.size(self.text.utf8.count, "text", max: 262144)
-        try LimitCheck.size(self.name.utf8.count, "name", max: 320)
-        try LimitCheck.size(self.address.utf8.count, "address", max: 320)
-        try LimitCheck.size(self.identity.utf8.count, "identity", max: 4096)
-        try LimitCheck.size(self.subject.utf8.count, "subject", max: 320)
-        try LimitCheck.items(self.files.count, "files", max: 20)
-        try LimitCheck.sizes(self.files, "files", max: 16384) { $0.utf8.count }
-        try LimitCheck.size(self.language.utf8.count, "language", max: 1024)
-        try LimitCheck.size(self.page.utf8.count, "page", max: 262144)
     }
 }
 
@@ -189,29 +179,7 @@ extension BulkRequest {
 
 extension CaseLink {
     public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
-    }
-}
-
-extension ChangeCustomerRequest {
-    public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
-        try LimitCheck.size(self.customer.utf8.count, "customer", max: 320)
-        try LimitCheck.size(self.name?.utf8.count ?? 0, "name", max: 320)
-        try LimitCheck.size(self.company?.utf8.count ?? 0, "company", max: 320)
-        try LimitCheck.size(self.language?.utf8.count ?? 0, "language", max: 35)
-        try LimitCheck.items(self.addIdentities.count, "add_identities", max: 16)
-        try LimitCheck.sizes(self.addIdentities, "add_identities", max: 320) { $0.utf8.count }
-        try LimitCheck.items(self.removeIdentities.count, "remove_identities", max: 16)
-        try LimitCheck.sizes(self.removeIdentities, "remove_identities", max: 320) { $0.utf8.count }
-        try LimitCheck.size(self.addNote.utf8.count, "add_note", max: 2000)
-        try LimitCheck.size(self.externalID?.utf8.count ?? 0, "external_id", max: 320)
-    }
-}
-
-extension ChangesRequest {
-    public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
+        try LimitCheck.size(self.idText.utf8.count, "id", max: 320)
     }
 }
 
@@ -258,10 +226,10 @@ extension CreateRequest {
         try LimitCheck.pairs(self.fields, "fields") { $0.name }
         try LimitCheck.items(self.links.count, "links", max: 256)
         try LimitCheck.messages(self.links, "links")
-        try LimitCheck.items(self.files.count, "files", max: 20)
-        try LimitCheck.sizes(self.files, "files", max: 16384) { $0.utf8.count }
-        try LimitCheck.items(self.copyTo.count, "copy_to", max: 20)
-        try LimitCheck.sizes(self.copyTo, "copy_to", max: 320) { $0.utf8.count }
+        try LimitCheck.items(self.attachments.count, "attachments", max: 20)
+        try LimitCheck.sizes(self.attachments, "attachments", max: 16384) { $0.utf8.count }
+        try LimitCheck.items(self.cc.count, "cc", max: 20)
+        try LimitCheck.sizes(self.cc, "cc", max: 320) { $0.utf8.count }
         try LimitCheck.items(self.bcc.count, "bcc", max: 20)
         try LimitCheck.sizes(self.bcc, "bcc", max: 320) { $0.utf8.count }
         try LimitCheck.size(self.externalID.utf8.count, "external_id", max: 320)
@@ -315,6 +283,18 @@ extension DraftRequest {
     }
 }
 
+extension EmailProvider {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.name.utf8.count, "name", max: 256)
+        try LimitCheck.size(self.authorizeURL.utf8.count, "authorize_url", max: 2048)
+        try LimitCheck.size(self.tokenURL.utf8.count, "token_url", max: 2048)
+        try LimitCheck.size(self.scopes.utf8.count, "scopes", max: 4096)
+        try LimitCheck.size(self.imap.utf8.count, "imap", max: 2048)
+        try LimitCheck.size(self.smtp.utf8.count, "smtp", max: 2048)
+        try LimitCheck.size(self.clientID.utf8.count, "client_id", max: 4096)
+    }
+}
+
 extension EraseCustomerRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.customer.utf8.count, "customer", max: 320)
@@ -348,24 +328,24 @@ extension ExecuteRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
         try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
-        try LimitCheck.items(self.copyTo.count, "copy_to", max: 20)
-        try LimitCheck.sizes(self.copyTo, "copy_to", max: 320) { $0.utf8.count }
-        try LimitCheck.items(self.without.count, "without", max: 20)
-        try LimitCheck.sizes(self.without, "without", max: 320) { $0.utf8.count }
-        try LimitCheck.items(self.files.count, "files", max: 20)
-        try LimitCheck.sizes(self.files, "files", max: 16384) { $0.utf8.count }
+        try LimitCheck.items(self.cc.count, "cc", max: 20)
+        try LimitCheck.sizes(self.cc, "cc", max: 320) { $0.utf8.count }
+        try LimitCheck.items(self.removeCc.count, "remove_cc", max: 20)
+        try LimitCheck.sizes(self.removeCc, "remove_cc", max: 320) { $0.utf8.count }
+        try LimitCheck.items(self.attachments.count, "attachments", max: 20)
+        try LimitCheck.sizes(self.attachments, "attachments", max: 16384) { $0.utf8.count }
         try LimitCheck.items(self.bcc.count, "bcc", max: 20)
         try LimitCheck.sizes(self.bcc, "bcc", max: 320) { $0.utf8.count }
         try LimitCheck.message(self.articles, "articles")
         switch self.action {
-        case .comment(let value): try LimitCheck.message(value, "comment")
-        case .scheduleReply(let value): try LimitCheck.message(value, "schedule_reply")
+        case .reply(let value): try LimitCheck.message(value, "reply")
+        case .sendLater(let value): try LimitCheck.message(value, "send_later")
         case .macro(let value): try LimitCheck.message(value, "macro")
         case .note(let value): try LimitCheck.message(value, "note")
         case .draft(let value): try LimitCheck.message(value, "draft")
         case .requestInfo(let value): try LimitCheck.message(value, "request_info")
         case .forward(let value): try LimitCheck.message(value, "forward")
-        case .submitSurvey(let value): try LimitCheck.message(value, "submit_survey")
+        case .rate(let value): try LimitCheck.message(value, "rate")
         case .assign(let value): try LimitCheck.message(value, "assign")
         case .decline(let value): try LimitCheck.message(value, "decline")
         case .assignToMe(let value): try LimitCheck.message(value, "assign_to_me")
@@ -374,8 +354,8 @@ extension ExecuteRequest {
         case .transferToAgent(let value): try LimitCheck.message(value, "transfer_to_agent")
         case .reassign(let value): try LimitCheck.message(value, "reassign")
         case .park(let value): try LimitCheck.message(value, "park")
-        case .waitForExternal(let value): try LimitCheck.message(value, "wait_for_external")
-        case .proposeSolution(let value): try LimitCheck.message(value, "propose_solution")
+        case .waitOnThirdParty(let value): try LimitCheck.message(value, "wait_on_third_party")
+        case .resolve(let value): try LimitCheck.message(value, "resolve")
         case .acceptSolution(let value): try LimitCheck.message(value, "accept_solution")
         case .rejectSolution(let value): try LimitCheck.message(value, "reject_solution")
         case .reopen(let value): try LimitCheck.message(value, "reopen")
@@ -402,20 +382,6 @@ extension ExportCustomerRequest {
     }
 }
 
-extension ExternalWait {
-    public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.party.utf8.count, "party", max: 320)
-        try LimitCheck.size(self.reason.utf8.count, "reason", max: 262144)
-    }
-}
-
-extension FindCustomersRequest {
-    public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.words.utf8.count, "words", max: 256)
-        try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
-    }
-}
-
 extension ForwardAction {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.to.utf8.count, "to", max: 320)
@@ -425,7 +391,13 @@ extension ForwardAction {
 
 extension GetArticleRequest {
     public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.name.utf8.count, "name", max: 320)
+        try LimitCheck.size(self.slug.utf8.count, "slug", max: 320)
+    }
+}
+
+extension GetAttachmentRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
     }
 }
 
@@ -437,13 +409,7 @@ extension GetCustomerRequest {
     }
 }
 
-extension GetFileRequest {
-    public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
-    }
-}
-
-extension GetRawRequest {
+extension GetOriginalEmailRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
     }
@@ -455,22 +421,15 @@ extension GetRequest {
     }
 }
 
-extension HereRequest {
+extension HeartbeatRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
-    }
-}
-
-extension HistoryRequest {
-    public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
-        try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
     }
 }
 
 extension ImportMailboxRequest {
     public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.address.utf8.count, "address", max: 320)
+        try LimitCheck.size(self.email.utf8.count, "email", max: 320)
         try LimitCheck.size(self.imports.utf8.count, "imports", max: 320)
     }
 }
@@ -485,7 +444,7 @@ extension InviteRequest {
 extension IssueTokenRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
-        try LimitCheck.size(self.principal.utf8.count, "principal", max: 320)
+        try LimitCheck.size(self.user.utf8.count, "user", max: 320)
         try LimitCheck.size(self.lifetime.utf8.count, "lifetime", max: 320)
         try LimitCheck.size(self.name.utf8.count, "name", max: 256)
     }
@@ -498,16 +457,28 @@ extension KnownQuestion {
     }
 }
 
+extension ListArchiveRunsRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
+    }
+}
+
 extension ListArticlesRequest {
     public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.words.utf8.count, "words", max: 262144)
+        try LimitCheck.size(self.query.utf8.count, "query", max: 262144)
+        try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
+    }
+}
+
+extension ListAuditLogRequest {
+    public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
     }
 }
 
 extension ListCustomersRequest {
     public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.words.utf8.count, "words", max: 256)
+        try LimitCheck.size(self.query.utf8.count, "query", max: 256)
         try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
         try LimitCheck.time(self.updatedSinceMs, "updated_since")
     }
@@ -520,7 +491,26 @@ extension ListDirectoryRequest {
     }
 }
 
+extension ListEntriesRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
+        try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
+    }
+}
+
+extension ListOutboxRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
+    }
+}
+
 extension ListPublicArticlesRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
+    }
+}
+
+extension ListRejectedRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
     }
@@ -531,14 +521,14 @@ extension ListRequest {
         try LimitCheck.items(self.statuses.count, "statuses", max: 32)
         try LimitCheck.size(self.queue.utf8.count, "queue", max: 320)
         try LimitCheck.size(self.team.utf8.count, "team", max: 320)
-        try LimitCheck.size(self.owner.utf8.count, "owner", max: 320)
+        try LimitCheck.size(self.assignee.utf8.count, "assignee", max: 320)
         try LimitCheck.size(self.requester.utf8.count, "requester", max: 320)
         try LimitCheck.size(self.tag.utf8.count, "tag", max: 320)
         try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
         try LimitCheck.items(self.priorities.count, "priorities", max: 32)
-        try LimitCheck.time(self.changedSinceMs, "changed_since")
-        try LimitCheck.size(self.needsHelpFrom.utf8.count, "needs_help_from", max: 320)
-        try LimitCheck.size(self.words.utf8.count, "words", max: 256)
+        try LimitCheck.time(self.updatedSinceMs, "updated_since")
+        try LimitCheck.size(self.alerted.utf8.count, "alerted", max: 320)
+        try LimitCheck.size(self.query.utf8.count, "query", max: 256)
         try LimitCheck.size(self.externalID.utf8.count, "external_id", max: 320)
     }
 }
@@ -555,36 +545,18 @@ extension MacroAction {
     }
 }
 
-extension MailProvider {
-    public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.name.utf8.count, "name", max: 256)
-        try LimitCheck.size(self.authorizeURL.utf8.count, "authorize_url", max: 2048)
-        try LimitCheck.size(self.tokenURL.utf8.count, "token_url", max: 2048)
-        try LimitCheck.size(self.scopes.utf8.count, "scopes", max: 4096)
-        try LimitCheck.size(self.imap.utf8.count, "imap", max: 2048)
-        try LimitCheck.size(self.smtp.utf8.count, "smtp", max: 2048)
-        try LimitCheck.size(self.clientID.utf8.count, "client_id", max: 4096)
-    }
-}
-
 extension Mailbox {
     public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.address.utf8.count, "address", max: 320)
+        try LimitCheck.size(self.email.utf8.count, "email", max: 320)
         try LimitCheck.size(self.queue.utf8.count, "queue", max: 320)
         try LimitCheck.size(self.imap.utf8.count, "imap", max: 2048)
         try LimitCheck.size(self.smtp.utf8.count, "smtp", max: 2048)
         try LimitCheck.size(self.user.utf8.count, "user", max: 320)
         try LimitCheck.size(self.provider.utf8.count, "provider", max: 320)
         try LimitCheck.time(self.connectedAtMs, "connected_at")
-        try LimitCheck.size(self.problem.utf8.count, "problem", max: 262144)
+        try LimitCheck.size(self.error.utf8.count, "error", max: 262144)
         try LimitCheck.size(self.smtpUser.utf8.count, "smtp_user", max: 320)
         try LimitCheck.size(self.imports.utf8.count, "imports", max: 320)
-    }
-}
-
-extension MailsRequest {
-    public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
     }
 }
 
@@ -597,7 +569,7 @@ extension MarkSeenRequest {
 extension MentionableRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
-        try LimitCheck.size(self.words.utf8.count, "words", max: 320)
+        try LimitCheck.size(self.query.utf8.count, "query", max: 320)
     }
 }
 
@@ -635,12 +607,6 @@ extension NewSigningKeyRequest {
     }
 }
 
-extension NightsRequest {
-    public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
-    }
-}
-
 extension OpenLinkRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
@@ -670,35 +636,6 @@ extension PreviewRedactionRequest {
         try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
         try LimitCheck.items(self.words.count, "words", max: 32)
         try LimitCheck.sizes(self.words, "words", max: 1024) { $0.utf8.count }
-    }
-}
-
-extension Principal {
-    public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.name.utf8.count, "name", max: 320)
-        try LimitCheck.size(self.displayName.utf8.count, "display_name", max: 256)
-        try LimitCheck.items(self.teams.count, "teams", max: 64)
-        try LimitCheck.sizes(self.teams, "teams", max: 320) { $0.utf8.count }
-        try LimitCheck.items(self.queues.count, "queues", max: 64)
-        try LimitCheck.sizes(self.queues, "queues", max: 320) { $0.utf8.count }
-        try LimitCheck.items(self.addresses.count, "addresses", max: 16)
-        try LimitCheck.sizes(self.addresses, "addresses", max: 320) { $0.utf8.count }
-        try LimitCheck.items(self.phones.count, "phones", max: 16)
-        try LimitCheck.sizes(self.phones, "phones", max: 320) { $0.utf8.count }
-        try LimitCheck.size(self.onlyCase.utf8.count, "only_case", max: 320)
-        try LimitCheck.items(self.skills.count, "skills", max: 32)
-        try LimitCheck.sizes(self.skills, "skills", max: 320) { $0.utf8.count }
-        try LimitCheck.size(self.centre.utf8.count, "centre", max: 320)
-        try LimitCheck.message(self.brand, "brand")
-        try LimitCheck.size(self.draftKey.count, "draft_key", max: 16384)
-        try LimitCheck.size(self.switchedBy.utf8.count, "switched_by", max: 320)
-        try LimitCheck.time(self.switchedAtMs, "switched_at")
-        try LimitCheck.items(self.problems.count, "problems", max: 1024)
-        try LimitCheck.messages(self.problems, "problems")
-        try LimitCheck.size(self.email.utf8.count, "email", max: 320)
-        try LimitCheck.time(self.sessionRenewedUntilMs, "session_renewed_until")
-        try LimitCheck.size(self.language.utf8.count, "language", max: 35)
-        try LimitCheck.size(self.signature.utf8.count, "signature", max: 4096)
     }
 }
 
@@ -744,14 +681,6 @@ extension PutMailboxRequest {
     }
 }
 
-extension PutPrincipalRequest {
-    public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
-        try LimitCheck.message(self.principal, "principal")
-        try LimitCheck.size(self.renameFrom.utf8.count, "rename_from", max: 320)
-    }
-}
-
 extension PutProviderRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.message(self.provider, "provider")
@@ -771,7 +700,7 @@ extension PutQueueRequest {
 extension PutSavedReplyRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
-        try LimitCheck.message(self.reply, "reply")
+        try LimitCheck.message(self.savedReply, "saved_reply")
         try LimitCheck.size(self.renameFrom.utf8.count, "rename_from", max: 320)
     }
 }
@@ -788,6 +717,14 @@ extension PutTriggerRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
         try LimitCheck.message(self.trigger, "trigger")
+        try LimitCheck.size(self.renameFrom.utf8.count, "rename_from", max: 320)
+    }
+}
+
+extension PutUserRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+        try LimitCheck.message(self.user, "user")
         try LimitCheck.size(self.renameFrom.utf8.count, "rename_from", max: 320)
     }
 }
@@ -833,19 +770,19 @@ extension Queue {
         try LimitCheck.size(self.signature.utf8.count, "signature", max: 4096)
         try LimitCheck.items(self.skills.count, "skills", max: 32)
         try LimitCheck.sizes(self.skills, "skills", max: 320) { $0.utf8.count }
-        try LimitCheck.size(self.offerTime.utf8.count, "offer_time", max: 320)
+        try LimitCheck.size(self.acceptTimeout.utf8.count, "accept_timeout", max: 320)
         try LimitCheck.items(self.slaTargets.count, "sla_targets", max: 15)
         try LimitCheck.messages(self.slaTargets, "sla_targets")
-        try LimitCheck.size(self.hours.utf8.count, "hours", max: 1024)
+        try LimitCheck.size(self.businessHours.utf8.count, "business_hours", max: 1024)
         try LimitCheck.items(self.holidays.count, "holidays", max: 200)
         try LimitCheck.sizes(self.holidays, "holidays", max: 320) { $0.utf8.count }
-        try LimitCheck.size(self.zone.utf8.count, "zone", max: 320)
-        try LimitCheck.size(self.absentTime.utf8.count, "absent_time", max: 320)
+        try LimitCheck.size(self.timeZone.utf8.count, "time_zone", max: 320)
+        try LimitCheck.size(self.unassignAfter.utf8.count, "unassign_after", max: 320)
         try LimitCheck.size(self.remindAfter.utf8.count, "remind_after", max: 320)
         try LimitCheck.size(self.reminder.utf8.count, "reminder", max: 1024)
-        try LimitCheck.size(self.silenceAfter.utf8.count, "silence_after", max: 320)
-        try LimitCheck.items(self.helpers.count, "helpers", max: 32)
-        try LimitCheck.sizes(self.helpers, "helpers", max: 320) { $0.utf8.count }
+        try LimitCheck.size(self.noReplyTimeout.utf8.count, "no_reply_timeout", max: 320)
+        try LimitCheck.items(self.supervisors.count, "supervisors", max: 32)
+        try LimitCheck.sizes(self.supervisors, "supervisors", max: 320) { $0.utf8.count }
     }
 }
 
@@ -864,7 +801,7 @@ extension ReadMentionRequest {
 
 extension ReadPublicArticleRequest {
     public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.id.utf8.count, "id", max: 320)
+        try LimitCheck.size(self.slug.utf8.count, "slug", max: 320)
     }
 }
 
@@ -893,12 +830,6 @@ extension RedactAction {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.items(self.words.count, "words", max: 32)
         try LimitCheck.sizes(self.words, "words", max: 1024) { $0.utf8.count }
-    }
-}
-
-extension RefusedRequest {
-    public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
     }
 }
 
@@ -943,9 +874,9 @@ extension RequestLinkRequest {
 
 extension Requester {
     public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.principal.rawValue.utf8.count, "principal", max: 320)
+        try LimitCheck.size(self.identity.rawValue.utf8.count, "identity", max: 320)
         try LimitCheck.size(self.name.utf8.count, "name", max: 320)
-        try LimitCheck.size(self.address.utf8.count, "address", max: 320)
+        try LimitCheck.size(self.email.utf8.count, "email", max: 320)
         try LimitCheck.size(self.phone.utf8.count, "phone", max: 320)
     }
 }
@@ -963,6 +894,13 @@ extension ResendEventRequest {
     }
 }
 
+extension ResolveAction {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.note.utf8.count, "note", max: 262144)
+        try LimitCheck.size(self.message.utf8.count, "message", max: 262144)
+    }
+}
+
 extension RestoreRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
@@ -976,11 +914,11 @@ extension ResumeChatRequest {
         try LimitCheck.size(self.widget.utf8.count, "widget", max: 320)
         try LimitCheck.size(self.identity.utf8.count, "identity", max: 4096)
         try LimitCheck.size(self.guestCase.utf8.count, "guest_case", max: 320)
-        try LimitCheck.size(self.key.utf8.count, "key", max: 320)
+        try LimitCheck.size(self.guestKey.utf8.count, "guest_key", max: 320)
     }
 }
 
-extension RetryMailsRequest {
+extension RetryOutboxRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
     }
@@ -988,7 +926,7 @@ extension RetryMailsRequest {
 
 extension Review {
     public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.remarks.utf8.count, "remarks", max: 4096)
+        try LimitCheck.size(self.comment.utf8.count, "comment", max: 4096)
     }
 }
 
@@ -1010,6 +948,12 @@ extension SamplesRequest {
     }
 }
 
+extension SatisfactionRating {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.text.utf8.count, "text", max: 262144)
+    }
+}
+
 extension SavedReply {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.name.utf8.count, "name", max: 256)
@@ -1027,22 +971,22 @@ extension SavedView {
         try LimitCheck.size(self.name.utf8.count, "name", max: 256)
         try LimitCheck.items(self.statuses.count, "statuses", max: 32)
         try LimitCheck.size(self.queue.utf8.count, "queue", max: 320)
-        try LimitCheck.size(self.owner.utf8.count, "owner", max: 320)
+        try LimitCheck.size(self.assignee.utf8.count, "assignee", max: 320)
         try LimitCheck.size(self.tag.utf8.count, "tag", max: 320)
-        try LimitCheck.size(self.words.utf8.count, "words", max: 256)
+        try LimitCheck.size(self.query.utf8.count, "query", max: 256)
     }
 }
 
-extension ScheduleAction {
+extension SearchCustomersRequest {
     public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.text.utf8.count, "text", max: 262144)
-        try LimitCheck.time(self.sendAtMs, "send_at")
+        try LimitCheck.size(self.query.utf8.count, "query", max: 256)
+        try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
     }
 }
 
 extension SearchPublicArticlesRequest {
     public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.text.utf8.count, "text", max: 262144)
+        try LimitCheck.size(self.query.utf8.count, "query", max: 262144)
         try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
     }
 }
@@ -1054,18 +998,25 @@ extension SearchRequest {
     }
 }
 
-extension SendLineRequest {
+extension SendLaterAction {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.text.utf8.count, "text", max: 262144)
+        try LimitCheck.time(self.sendAtMs, "send_at")
+    }
+}
+
+extension SendMessageRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
         try LimitCheck.size(self.text.utf8.count, "text", max: 262144)
-        try LimitCheck.items(self.files.count, "files", max: 20)
-        try LimitCheck.sizes(self.files, "files", max: 16384) { $0.utf8.count }
+        try LimitCheck.items(self.attachments.count, "attachments", max: 20)
+        try LimitCheck.sizes(self.attachments, "attachments", max: 16384) { $0.utf8.count }
     }
 }
 
 extension Sender {
     public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.address.utf8.count, "address", max: 320)
+        try LimitCheck.size(self.email.utf8.count, "email", max: 320)
     }
 }
 
@@ -1119,7 +1070,7 @@ extension SetUpRequest {
         try LimitCheck.size(self.email.utf8.count, "email", max: 320)
         try LimitCheck.size(self.company.utf8.count, "company", max: 320)
         try LimitCheck.size(self.language.utf8.count, "language", max: 35)
-        try LimitCheck.size(self.zone.utf8.count, "zone", max: 320)
+        try LimitCheck.size(self.timeZone.utf8.count, "time_zone", max: 320)
         try LimitCheck.size(self.queueName.utf8.count, "queue_name", max: 320)
     }
 }
@@ -1144,10 +1095,19 @@ extension SkipEventRequest {
     }
 }
 
-extension SolutionAction {
+extension StartRequest {
     public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.note.utf8.count, "note", max: 262144)
-        try LimitCheck.size(self.message.utf8.count, "message", max: 262144)
+        try LimitCheck.size(self.widget.utf8.count, "widget", max: 320)
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 320)
+        try LimitCheck.size(self.text.utf8.count, "text", max: 262144)
+        try LimitCheck.size(self.name.utf8.count, "name", max: 320)
+        try LimitCheck.size(self.email.utf8.count, "email", max: 320)
+        try LimitCheck.size(self.identity.utf8.count, "identity", max: 4096)
+        try LimitCheck.size(self.subject.utf8.count, "subject", max: 320)
+        try LimitCheck.items(self.attachments.count, "attachments", max: 20)
+        try LimitCheck.sizes(self.attachments, "attachments", max: 16384) { $0.utf8.count }
+        try LimitCheck.size(self.language.utf8.count, "language", max: 1024)
+        try LimitCheck.size(self.page.utf8.count, "page", max: 262144)
     }
 }
 
@@ -1156,7 +1116,7 @@ extension SubmitRequest {
         try LimitCheck.size(self.queue.utf8.count, "queue", max: 320)
         try LimitCheck.size(self.voicemail.count, "voicemail", max: 26214400)
         switch self.contact {
-        case .mail(let value): try LimitCheck.size(value.count, "mail", max: 37748736)
+        case .email(let value): try LimitCheck.size(value.count, "email", max: 37748736)
         case .chat(let value): try LimitCheck.size(value.count, "chat", max: 1048576)
         case .call(let value): try LimitCheck.size(value.count, "call", max: 1048576)
         default: break
@@ -1177,21 +1137,9 @@ extension SummarizeRequest {
     }
 }
 
-extension Survey {
-    public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.text.utf8.count, "text", max: 262144)
-    }
-}
-
 extension TagAction {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.tag.utf8.count, "tag", max: 320)
-    }
-}
-
-extension TakeAction {
-    public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.from.utf8.count, "from", max: 320)
     }
 }
 
@@ -1204,7 +1152,7 @@ extension Team {
 
 extension TestMailboxRequest {
     public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.address.utf8.count, "address", max: 320)
+        try LimitCheck.size(self.email.utf8.count, "email", max: 320)
         try LimitCheck.size(self.replyTo.utf8.count, "reply_to", max: 320)
         try LimitCheck.size(self.key.utf8.count, "key", max: 1000)
     }
@@ -1219,6 +1167,13 @@ extension TestTriggerRequest {
 extension TextAction {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.text.utf8.count, "text", max: 262144)
+    }
+}
+
+extension ThirdPartyWait {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.party.utf8.count, "party", max: 320)
+        try LimitCheck.size(self.reason.utf8.count, "reason", max: 262144)
     }
 }
 
@@ -1256,7 +1211,7 @@ extension UpdateAction {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.title?.utf8.count ?? 0, "title", max: 1024)
         try LimitCheck.size(self.requesterName?.utf8.count ?? 0, "requester_name", max: 320)
-        try LimitCheck.size(self.requesterAddress?.utf8.count ?? 0, "requester_address", max: 320)
+        try LimitCheck.size(self.requesterEmail?.utf8.count ?? 0, "requester_email", max: 320)
         try LimitCheck.size(self.requesterPhone?.utf8.count ?? 0, "requester_phone", max: 320)
         try LimitCheck.items(self.fields.count, "fields", max: 64)
         try LimitCheck.pairs(self.fields, "fields") { $0.name }
@@ -1270,13 +1225,29 @@ extension UpdateAction {
     }
 }
 
+extension UpdateCustomerRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+        try LimitCheck.size(self.customer.utf8.count, "customer", max: 320)
+        try LimitCheck.size(self.name?.utf8.count ?? 0, "name", max: 320)
+        try LimitCheck.size(self.company?.utf8.count ?? 0, "company", max: 320)
+        try LimitCheck.size(self.language?.utf8.count ?? 0, "language", max: 35)
+        try LimitCheck.items(self.addIdentities.count, "add_identities", max: 16)
+        try LimitCheck.sizes(self.addIdentities, "add_identities", max: 320) { $0.utf8.count }
+        try LimitCheck.items(self.removeIdentities.count, "remove_identities", max: 16)
+        try LimitCheck.sizes(self.removeIdentities, "remove_identities", max: 320) { $0.utf8.count }
+        try LimitCheck.size(self.addNote.utf8.count, "add_note", max: 2000)
+        try LimitCheck.size(self.externalID?.utf8.count ?? 0, "external_id", max: 320)
+    }
+}
+
 extension UpgradeRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
     }
 }
 
-extension UploadRequest {
+extension UploadAttachmentRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
         try LimitCheck.size(self.createKey.utf8.count, "create_key", max: 1000)
@@ -1285,7 +1256,36 @@ extension UploadRequest {
     }
 }
 
-extension VerifyRequest {
+extension User {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.name.utf8.count, "name", max: 320)
+        try LimitCheck.size(self.displayName.utf8.count, "display_name", max: 256)
+        try LimitCheck.items(self.teams.count, "teams", max: 64)
+        try LimitCheck.sizes(self.teams, "teams", max: 320) { $0.utf8.count }
+        try LimitCheck.items(self.queues.count, "queues", max: 64)
+        try LimitCheck.sizes(self.queues, "queues", max: 320) { $0.utf8.count }
+        try LimitCheck.items(self.emails.count, "emails", max: 16)
+        try LimitCheck.sizes(self.emails, "emails", max: 320) { $0.utf8.count }
+        try LimitCheck.items(self.phones.count, "phones", max: 16)
+        try LimitCheck.sizes(self.phones, "phones", max: 320) { $0.utf8.count }
+        try LimitCheck.size(self.onlyCase.utf8.count, "only_case", max: 320)
+        try LimitCheck.items(self.skills.count, "skills", max: 32)
+        try LimitCheck.sizes(self.skills, "skills", max: 320) { $0.utf8.count }
+        try LimitCheck.size(self.company.utf8.count, "company", max: 320)
+        try LimitCheck.message(self.brand, "brand")
+        try LimitCheck.size(self.draftKey.count, "draft_key", max: 16384)
+        try LimitCheck.size(self.availabilitySetBy.utf8.count, "availability_set_by", max: 320)
+        try LimitCheck.time(self.availabilitySetAtMs, "availability_set_at")
+        try LimitCheck.items(self.problems.count, "problems", max: 1024)
+        try LimitCheck.messages(self.problems, "problems")
+        try LimitCheck.size(self.email.utf8.count, "email", max: 320)
+        try LimitCheck.time(self.sessionRenewedUntilMs, "session_renewed_until")
+        try LimitCheck.size(self.language.utf8.count, "language", max: 35)
+        try LimitCheck.size(self.signature.utf8.count, "signature", max: 4096)
+    }
+}
+
+extension VerifyCaseAuditLogRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
     }
@@ -1303,10 +1303,10 @@ extension Webhook {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.name.utf8.count, "name", max: 256)
         try LimitCheck.size(self.url.utf8.count, "url", max: 2048)
-        try LimitCheck.size(self.principal.utf8.count, "principal", max: 320)
+        try LimitCheck.size(self.user.utf8.count, "user", max: 320)
         try LimitCheck.items(self.events.count, "events", max: 32)
         try LimitCheck.sizes(self.events, "events", max: 320) { $0.utf8.count }
-        try LimitCheck.size(self.problem.utf8.count, "problem", max: 262144)
+        try LimitCheck.size(self.error.utf8.count, "error", max: 262144)
         try LimitCheck.time(self.secretRenewedAtMs, "secret_renewed_at")
         try LimitCheck.size(self.lastSkipped.utf8.count, "last_skipped", max: 320)
         try LimitCheck.size(self.headerName.utf8.count, "header_name", max: 64)
@@ -1335,7 +1335,7 @@ extension Widget {
         try LimitCheck.sizes(self.sites, "sites", max: 320) { $0.utf8.count }
         try LimitCheck.size(self.greeting.utf8.count, "greeting", max: 1024)
         try LimitCheck.size(self.privacyLink.utf8.count, "privacy_link", max: 1024)
-        try LimitCheck.time(self.keyMadeAtMs, "key_made_at")
+        try LimitCheck.time(self.keyCreatedAtMs, "key_created_at")
     }
 }
 
@@ -1347,7 +1347,7 @@ extension BlockedSender {
 
 extension CaseLink {
     public mutating func visitCaseIDs(_ visit: (inout String) -> Void) {
-        visit(&self.caseIDText)
+        visit(&self.idText)
     }
 }
 
@@ -1383,13 +1383,13 @@ extension ExecuteRequest {
     }
 }
 
-extension GetFileRequest {
+extension GetAttachmentRequest {
     public mutating func visitCaseIDs(_ visit: (inout String) -> Void) {
         visit(&self.caseIDText)
     }
 }
 
-extension GetRawRequest {
+extension GetOriginalEmailRequest {
     public mutating func visitCaseIDs(_ visit: (inout String) -> Void) {
         visit(&self.caseIDText)
     }
@@ -1401,13 +1401,13 @@ extension GetRequest {
     }
 }
 
-extension HereRequest {
+extension HeartbeatRequest {
     public mutating func visitCaseIDs(_ visit: (inout String) -> Void) {
         visit(&self.caseIDText)
     }
 }
 
-extension HistoryRequest {
+extension ListEntriesRequest {
     public mutating func visitCaseIDs(_ visit: (inout String) -> Void) {
         visit(&self.caseIDText)
     }
@@ -1449,7 +1449,7 @@ extension ReadMentionRequest {
     }
 }
 
-extension RetryMailsRequest {
+extension RetryOutboxRequest {
     public mutating func visitCaseIDs(_ visit: (inout String) -> Void) {
         visit(&self.caseIDText)
     }
@@ -1467,13 +1467,13 @@ extension SummarizeRequest {
     }
 }
 
-extension UploadRequest {
+extension UploadAttachmentRequest {
     public mutating func visitCaseIDs(_ visit: (inout String) -> Void) {
         visit(&self.caseIDText)
     }
 }
 
-extension VerifyRequest {
+extension VerifyCaseAuditLogRequest {
     public mutating func visitCaseIDs(_ visit: (inout String) -> Void) {
         visit(&self.caseIDText)
     }

@@ -17,7 +17,7 @@ public struct WelcomeRequest: Hashable, Sendable, CallMessage {
 public struct WelcomeResponse: Hashable, Sendable, CallMessage {
     /// The name by which customers know the company. May be empty.
     public var company: String = ""
-    /// True if sign-in links can be emailed: there is a mailbox or a relay, and a `desk-address`.
+    /// True if sign-in links can be emailed: there is a mailbox or a relay, and a `public-url`.
     public var emailsLinks: Bool = false
     /// True until the first account is added.
     public var awaitsSetup: Bool = false
@@ -53,12 +53,12 @@ public struct SetUpRequest: Hashable, Sendable, CallMessage {
     public var displayName: String = ""
     /// The person's email address. Required.
     public var email: String = ""
-    /// The company's name, for the setting `centre-name`. Required.
+    /// The company's name, for the setting `company-name`. Required.
     public var company: String = ""
     /// The code for the setting `language`. Empty keeps the setting.
     public var language: String = ""
-    /// The time zone for the setting `zone`. Ignored if it is unknown, or if a zone is set already.
-    public var zone: String = ""
+    /// The time zone for the setting `time-zone`. Ignored if it is unknown, or if a zone is set already.
+    public var timeZone: String = ""
     /// The display name for the default queue and its team, where they have none.
     public var queueName: String = ""
 
@@ -66,7 +66,7 @@ public struct SetUpRequest: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(8, self.queueName)
-        writer.plain(7, self.zone)
+        writer.plain(7, self.timeZone)
         writer.plain(6, self.language)
         writer.plain(5, self.company)
         writer.plain(4, self.email)
@@ -82,11 +82,11 @@ public struct SetUpRequest: Hashable, Sendable, CallMessage {
         self.email = try reader.plain(4)
         self.company = try reader.plain(5)
         self.language = try reader.plain(6)
-        self.zone = try reader.plain(7)
+        self.timeZone = try reader.plain(7)
         self.queueName = try reader.plain(8)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "secret", 3: "display_name", 4: "email", 5: "company", 6: "language", 7: "zone", 8: "queue_name"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "secret", 3: "display_name", 4: "email", 5: "company", 6: "language", 7: "time_zone", 8: "queue_name"] }
 }
 
 /// A request for a sign-in link.

@@ -76,7 +76,7 @@ public struct Suggestions: Hashable, Sendable, CallMessage {
 /// An article that matches a question.
 public struct Suggestion: Hashable, Sendable, CallMessage {
     /// The article's ID.
-    public var id: String = ""
+    public var slug: String = ""
     /// The article's title.
     public var title: String = ""
     /// The article's version.
@@ -84,10 +84,10 @@ public struct Suggestion: Hashable, Sendable, CallMessage {
     /// The article's language as a code, such as `sv`. May be empty.
     public var language: String = ""
     /// True if customers may read the article.
-    public var isPublic: Bool = false
+    public var `public`: Bool = false
     /// True if the AI agent may offer the article: it is public, has a text, is approved for that, and
     /// is no sample.
-    public var isSendable: Bool = false
+    public var aiApproved: Bool = false
     /// The similarity to the question, from 0 to 1,000.
     public var score: UInt32 = 0
     /// The article's text in Markdown, if the request asked for it.
@@ -101,27 +101,27 @@ public struct Suggestion: Hashable, Sendable, CallMessage {
         writer.plain(9, self.isSample)
         writer.plain(8, self.text)
         writer.plain(7, self.score)
-        writer.plain(6, self.isSendable)
-        writer.plain(5, self.isPublic)
+        writer.plain(6, self.aiApproved)
+        writer.plain(5, self.public)
         writer.plain(4, self.language)
         writer.plain(3, self.version)
         writer.plain(2, self.title)
-        writer.plain(1, self.id)
+        writer.plain(1, self.slug)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.id = try reader.plain(1)
+        self.slug = try reader.plain(1)
         self.title = try reader.plain(2)
         self.version = try reader.plain(3)
         self.language = try reader.plain(4)
-        self.isPublic = try reader.plain(5)
-        self.isSendable = try reader.plain(6)
+        self.public = try reader.plain(5)
+        self.aiApproved = try reader.plain(6)
         self.score = try reader.plain(7)
         self.text = try reader.plain(8)
         self.isSample = try reader.plain(9)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "title", 3: "version", 4: "language", 5: "is_public", 6: "is_sendable", 7: "score", 8: "text", 9: "is_sample"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "slug", 2: "title", 3: "version", 4: "language", 5: "public", 6: "ai_approved", 7: "score", 8: "text", 9: "is_sample"] }
 }
 
 /// Questions to measure the suggestions with.
@@ -207,7 +207,7 @@ public struct QuestionOutcome: Hashable, Sendable, CallMessage {
     /// True if the right article exists.
     public var hasArticle: Bool = false
     /// The right article's place among the suggestions, from 1 to 3. 0 if it is not among them.
-    public var place: UInt32 = 0
+    public var rank: UInt32 = 0
     /// True if the question got any suggestion.
     public var isOffered: Bool = false
 
@@ -215,17 +215,17 @@ public struct QuestionOutcome: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(3, self.isOffered)
-        writer.plain(2, self.place)
+        writer.plain(2, self.rank)
         writer.plain(1, self.hasArticle)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.hasArticle = try reader.plain(1)
-        self.place = try reader.plain(2)
+        self.rank = try reader.plain(2)
         self.isOffered = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "has_article", 2: "place", 3: "is_offered"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "has_article", 2: "rank", 3: "is_offered"] }
 }
 
 /// A case to draft a reply for.
@@ -350,7 +350,7 @@ public struct DraftSource: Hashable, Sendable, CallMessage {
     /// The number by which the draft cites the article, from 1.
     public var number: UInt32 = 0
     /// The article's ID.
-    public var id: String = ""
+    public var slug: String = ""
     /// The article's title.
     public var title: String = ""
     /// The article's version.
@@ -361,18 +361,18 @@ public struct DraftSource: Hashable, Sendable, CallMessage {
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(4, self.version)
         writer.plain(3, self.title)
-        writer.plain(2, self.id)
+        writer.plain(2, self.slug)
         writer.plain(1, self.number)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.number = try reader.plain(1)
-        self.id = try reader.plain(2)
+        self.slug = try reader.plain(2)
         self.title = try reader.plain(3)
         self.version = try reader.plain(4)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "id", 3: "title", 4: "version"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "slug", 3: "title", 4: "version"] }
 }
 
 /// Has no fields.

@@ -110,7 +110,7 @@ public struct AssistantReport: Hashable, Sendable, CallMessage {
     /// The number of public articles.
     public var publicCount: UInt32 = 0
     /// The number of articles that the AI agent may send to real customers.
-    public var automaticCount: UInt32 = 0
+    public var aiApprovedCount: UInt32 = 0
     /// The number of made-up articles from the samples, which no person has edited.
     public var sampleCount: UInt32 = 0
     /// The other cases whose acknowledgement offered articles. People have had them from the start.
@@ -121,7 +121,7 @@ public struct AssistantReport: Hashable, Sendable, CallMessage {
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(370, self.acknowledged)
         writer.plain(18, self.sampleCount)
-        writer.plain(17, self.automaticCount)
+        writer.plain(17, self.aiApprovedCount)
         writer.plain(16, self.publicCount)
         writer.plain(15, self.articleCount)
         writer.repeated(14, self.queues)
@@ -149,12 +149,12 @@ public struct AssistantReport: Hashable, Sendable, CallMessage {
         self.queues = try reader.repeated(14)
         self.articleCount = try reader.plain(15)
         self.publicCount = try reader.plain(16)
-        self.automaticCount = try reader.plain(17)
+        self.aiApprovedCount = try reader.plain(17)
         self.sampleCount = try reader.plain(18)
         self.acknowledged = try reader.plain(370)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "days", 2: "handled", 3: "answered", 4: "resolved", 5: "handed_over", 6: "ended", 7: "working", 8: "hand_overs", 9: "articles", 14: "queues", 15: "article_count", 16: "public_count", 17: "automatic_count", 18: "sample_count", 370: "acknowledged"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "days", 2: "handled", 3: "answered", 4: "resolved", 5: "handed_over", 6: "ended", 7: "working", 8: "hand_overs", 9: "articles", 14: "queues", 15: "article_count", 16: "public_count", 17: "ai_approved_count", 18: "sample_count", 370: "acknowledged"] }
 }
 
 /// The number of hand-overs for one reason.
@@ -182,7 +182,7 @@ public struct HandOverCount: Hashable, Sendable, CallMessage {
 /// The use of one article.
 public struct ArticleCounts: Hashable, Sendable, CallMessage {
     /// The article's ID.
-    public var id: String = ""
+    public var slug: String = ""
     /// Its title. Empty if the article has been removed.
     public var title: String = ""
     /// The cases in which an AI agent offered it.
@@ -202,11 +202,11 @@ public struct ArticleCounts: Hashable, Sendable, CallMessage {
         writer.plain(4, self.resolved)
         writer.plain(3, self.answered)
         writer.plain(2, self.title)
-        writer.plain(1, self.id)
+        writer.plain(1, self.slug)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.id = try reader.plain(1)
+        self.slug = try reader.plain(1)
         self.title = try reader.plain(2)
         self.answered = try reader.plain(3)
         self.resolved = try reader.plain(4)
@@ -214,7 +214,7 @@ public struct ArticleCounts: Hashable, Sendable, CallMessage {
         self.inserted = try reader.plain(6)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "title", 3: "answered", 4: "resolved", 5: "handed_over", 6: "inserted"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "slug", 2: "title", 3: "answered", 4: "resolved", 5: "handed_over", 6: "inserted"] }
 }
 
 /// The use of articles in a period.
@@ -352,7 +352,7 @@ public struct OpenQuestion: Hashable, Sendable, CallMessage {
     /// The beginning of the question, on one line.
     public var text: String = ""
     /// The time at which the case was created.
-    package var atMs: Int64 = 0
+    package var createdAtMs: Int64 = 0
     /// True if the AI agent offered articles, which did not help.
     public var wasAnswered: Bool = false
 
@@ -360,7 +360,7 @@ public struct OpenQuestion: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(5, self.wasAnswered)
-        writer.plain(4, self.atMs)
+        writer.plain(4, self.createdAtMs)
         writer.plain(3, self.text)
         writer.plain(2, self.entry)
         writer.plain(1, self.caseIDText)
@@ -370,11 +370,11 @@ public struct OpenQuestion: Hashable, Sendable, CallMessage {
         self.caseIDText = try reader.plain(1)
         self.entry = try reader.plain(2)
         self.text = try reader.plain(3)
-        self.atMs = try reader.plain(4)
+        self.createdAtMs = try reader.plain(4)
         self.wasAnswered = try reader.plain(5)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "entry", 3: "text", 4: "at", 5: "was_answered"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "entry", 3: "text", 4: "created_at", 5: "was_answered"] }
 
     /// The case.
     public var caseID: CaseID {

@@ -147,7 +147,7 @@ public struct BackupDrill: Hashable, Sendable, ProtoMessage {
     /// The number of cases whose audit chain is intact.
     public var cases: UInt64
     /// The reason why the test restore failed. Empty unless it failed.
-    public var problem: String
+    public var error: String
     /// True if the backup itself is damaged, rather than out of reach.
     public var foundDamage: Bool
     /// Names the missing spare objects that the drill wrote. A crash leaves them out.
@@ -158,7 +158,7 @@ public struct BackupDrill: Hashable, Sendable, ProtoMessage {
         finishedAt: Timestamp = .zero,
         shards: UInt32 = 0,
         cases: UInt64 = 0,
-        problem: String = "",
+        error: String = "",
         foundDamage: Bool = false,
         completed: String = ""
     ) {
@@ -166,7 +166,7 @@ public struct BackupDrill: Hashable, Sendable, ProtoMessage {
         self.finishedAt = finishedAt
         self.shards = shards
         self.cases = cases
-        self.problem = problem
+        self.error = error
         self.foundDamage = foundDamage
         self.completed = completed
     }
@@ -174,7 +174,7 @@ public struct BackupDrill: Hashable, Sendable, ProtoMessage {
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(7, self.completed)
         writer.plain(6, self.foundDamage)
-        writer.plain(5, self.problem)
+        writer.plain(5, self.error)
         writer.plain(4, self.cases)
         writer.plain(3, self.shards)
         writer.plain(2, self.finishedAt)
@@ -186,7 +186,7 @@ public struct BackupDrill: Hashable, Sendable, ProtoMessage {
         self.finishedAt = try reader.plain(2)
         self.shards = try reader.plain(3)
         self.cases = try reader.plain(4)
-        self.problem = try reader.plain(5)
+        self.error = try reader.plain(5)
         self.foundDamage = try reader.plain(6)
         self.completed = try reader.plain(7)
     }
@@ -196,45 +196,45 @@ public struct BackupDrill: Hashable, Sendable, ProtoMessage {
         guard left.finishedAt == right.finishedAt else { return false }
         guard left.shards == right.shards else { return false }
         guard left.cases == right.cases else { return false }
-        guard left.problem.hasSameBytes(as: right.problem) else { return false }
+        guard left.error.hasSameBytes(as: right.error) else { return false }
         guard left.foundDamage == right.foundDamage else { return false }
         guard left.completed.hasSameBytes(as: right.completed) else { return false }
         return true
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "started_at", 2: "finished_at", 3: "shards", 4: "cases", 5: "problem", 6: "found_damage", 7: "completed"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "started_at", 2: "finished_at", 3: "shards", 4: "cases", 5: "error", 6: "found_damage", 7: "completed"] }
 }
 
 /// The reason why a node can't write to the backup.
 public struct BackupProblem: Hashable, Sendable, ProtoMessage {
-    public var node: NodeID
+    public var nodeID: NodeID
     public var reason: String
 
     public init(
-        node: NodeID,
+        nodeID: NodeID,
         reason: String = ""
     ) {
-        self.node = node
+        self.nodeID = nodeID
         self.reason = reason
     }
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(2, self.reason)
-        writer.plain(1, self.node)
+        writer.plain(1, self.nodeID)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.node = try reader.plain(1)
+        self.nodeID = try reader.plain(1)
         self.reason = try reader.plain(2)
     }
 
     public static func == (left: Self, right: Self) -> Bool {
-        guard left.node == right.node else { return false }
+        guard left.nodeID == right.nodeID else { return false }
         guard left.reason.hasSameBytes(as: right.reason) else { return false }
         return true
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node", 2: "reason"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node_id", 2: "reason"] }
 }
 
 public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
@@ -254,14 +254,14 @@ public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var gapFromMs: Int64 = 0
         internal var gapUntilMs: Int64 = 0
         internal var damagedBeforeMs: Int64 = 0
-        internal var lostFiles: [String] = []
+        internal var lostAttachments: [String] = []
         internal var drillRunning: Bool = false
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
             writer.plain(400, self.drillRunning)
-            writer.repeated(20, self.lostFiles)
+            writer.repeated(20, self.lostAttachments)
             writer.plain(15, self.damagedBeforeMs)
             writer.plain(14, self.gapUntilMs)
             writer.plain(13, self.gapFromMs)
@@ -295,7 +295,7 @@ public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
             self.gapFromMs = try reader.plain(13)
             self.gapUntilMs = try reader.plain(14)
             self.damagedBeforeMs = try reader.plain(15)
-            self.lostFiles = try reader.repeated(20)
+            self.lostAttachments = try reader.repeated(20)
             self.drillRunning = try reader.plain(400)
         }
     }
@@ -376,9 +376,9 @@ public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.damagedBeforeMs }
     }
     /// Names the stored files of which no replica has a good copy, so that the backup gets none either.
-    public var lostFiles: [String] {
-        get { box.value.lostFiles }
-        _modify { Box.makeUnique(&box); yield &box.value.lostFiles }
+    public var lostAttachments: [String] {
+        get { box.value.lostAttachments }
+        _modify { Box.makeUnique(&box); yield &box.value.lostAttachments }
     }
     /// True if a drill has been requested or is running.
     public var drillRunning: Bool {
@@ -397,7 +397,7 @@ public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "target", 2: "encrypted", 3: "keep_ms", 4: "requested_at", 5: "groups", 6: "groups_copied", 7: "restorable_from", 8: "restorable_until", 9: "problems", 10: "drill_requested_at", 11: "drill", 12: "verified_at", 13: "gap_from", 14: "gap_until", 15: "damaged_before", 20: "lost_files", 400: "drill_running"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "target", 2: "encrypted", 3: "keep_ms", 4: "requested_at", 5: "groups", 6: "groups_copied", 7: "restorable_from", 8: "restorable_until", 9: "problems", 10: "drill_requested_at", 11: "drill", 12: "verified_at", 13: "gap_from", 14: "gap_until", 15: "damaged_before", 20: "lost_attachments", 400: "drill_running"] }
 }
 
 public struct OpenRequest: Hashable, Sendable, CallMessage {
@@ -429,9 +429,9 @@ public struct OpenResponse: Hashable, Sendable, CallMessage {
     /// was never restored.
     package var restoredToMs: Int64 = 0
     /// The number of mails that were still unsent in the restored data.
-    public var waitingMails: UInt64 = 0
+    public var waitingEmails: UInt64 = 0
     /// The number of mails that were written since the restore.
-    public var newMails: UInt64 = 0
+    public var newEmails: UInt64 = 0
     /// The number of overdue timers that close a case, send a reminder or erase a case. They are
     /// delayed until one day after the cluster is opened.
     public var heldTimers: UInt64 = 0
@@ -443,8 +443,8 @@ public struct OpenResponse: Hashable, Sendable, CallMessage {
     public func writeFields(to writer: inout ProtoWriter) {
         writer.repeated(6, self.mailboxes)
         writer.plain(5, self.heldTimers)
-        writer.plain(4, self.newMails)
-        writer.plain(3, self.waitingMails)
+        writer.plain(4, self.newEmails)
+        writer.plain(3, self.waitingEmails)
         writer.plain(2, self.restoredToMs)
         writer.optional(1, self.stage)
     }
@@ -452,13 +452,13 @@ public struct OpenResponse: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.stage = try reader.known(1)
         self.restoredToMs = try reader.plain(2)
-        self.waitingMails = try reader.plain(3)
-        self.newMails = try reader.plain(4)
+        self.waitingEmails = try reader.plain(3)
+        self.newEmails = try reader.plain(4)
         self.heldTimers = try reader.plain(5)
         self.mailboxes = try reader.repeated(6)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "stage", 2: "restored_to", 3: "waiting_mails", 4: "new_mails", 5: "held_timers", 6: "mailboxes"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "stage", 2: "restored_to", 3: "waiting_emails", 4: "new_emails", 5: "held_timers", 6: "mailboxes"] }
 }
 
 /// The methods of `casecluster.v1.Backups`.

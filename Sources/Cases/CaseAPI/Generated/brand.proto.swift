@@ -67,7 +67,7 @@ public struct Logo: Hashable, Sendable, CallMessage {
     /// The same as `Brand.logo`.
     public var path: String = ""
     /// The type that the file's first bytes show, such as `image/png`.
-    public var mediaType: String = ""
+    public var contentType: String = ""
     /// The file.
     public var content: [UInt8] = []
 
@@ -75,15 +75,15 @@ public struct Logo: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(3, self.content)
-        writer.plain(2, self.mediaType)
+        writer.plain(2, self.contentType)
         writer.plain(1, self.path)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.path = try reader.plain(1)
-        self.mediaType = try reader.plain(2)
+        self.contentType = try reader.plain(2)
         self.content = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "path", 2: "media_type", 3: "content"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "path", 2: "content_type", 3: "content"] }
 }

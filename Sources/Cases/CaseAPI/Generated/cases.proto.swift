@@ -77,10 +77,10 @@ public struct CreateRequest: Hashable, Sendable, CallMessage, CustomReflectable 
         internal var tags: [String] = []
         internal var fields: [NamedValue] = []
         internal var links: [CaseLink] = []
-        internal var asOwner: Bool = false
-        internal var files: [String] = []
+        internal var assignToMe: Bool = false
+        internal var attachments: [String] = []
         internal var send: Bool = false
-        internal var copyTo: [String] = []
+        internal var cc: [String] = []
         internal var bcc: [String] = []
         internal var externalID: String = ""
 
@@ -89,10 +89,10 @@ public struct CreateRequest: Hashable, Sendable, CallMessage, CustomReflectable 
         internal func writeFields(to writer: inout ProtoWriter) {
             writer.plain(440, self.externalID)
             writer.repeated(61, self.bcc)
-            writer.repeated(60, self.copyTo)
+            writer.repeated(60, self.cc)
             writer.plain(14, self.send)
-            writer.repeated(13, self.files)
-            writer.plain(12, self.asOwner)
+            writer.repeated(13, self.attachments)
+            writer.plain(12, self.assignToMe)
             writer.repeated(11, self.links)
             writer.repeated(10, self.fields)
             writer.repeated(9, self.tags)
@@ -118,10 +118,10 @@ public struct CreateRequest: Hashable, Sendable, CallMessage, CustomReflectable 
             self.tags = try reader.repeated(9)
             self.fields = try reader.repeated(10)
             self.links = try reader.repeated(11)
-            self.asOwner = try reader.plain(12)
-            self.files = try reader.repeated(13)
+            self.assignToMe = try reader.plain(12)
+            self.attachments = try reader.repeated(13)
             self.send = try reader.plain(14)
-            self.copyTo = try reader.repeated(60)
+            self.cc = try reader.repeated(60)
             self.bcc = try reader.repeated(61)
             self.externalID = try reader.plain(440)
         }
@@ -190,26 +190,26 @@ public struct CreateRequest: Hashable, Sendable, CallMessage, CustomReflectable 
     }
     /// If true, the caller owns the case and starts work immediately, as an agent on a call or an AI
     /// agent does.
-    public var asOwner: Bool {
-        get { box.value.asOwner }
-        _modify { Box.makeUnique(&box); yield &box.value.asOwner }
+    public var assignToMe: Bool {
+        get { box.value.assignToMe }
+        _modify { Box.makeUnique(&box); yield &box.value.assignToMe }
     }
     /// The files to attach, as tokens from `Upload` calls that used this idempotency key. At most 20
     /// files and 25 MiB in total.
-    public var files: [String] {
-        get { box.value.files }
-        _modify { Box.makeUnique(&box); yield &box.value.files }
+    public var attachments: [String] {
+        get { box.value.attachments }
+        _modify { Box.makeUnique(&box); yield &box.value.attachments }
     }
     /// If true, an agent's or supervisor's message is sent to the customer, as a reply is. With
-    /// `as_owner`, the case is then pending, unless its queue keeps cases open after a reply.
+    /// `assign_to_me`, the case is then pending, unless its queue keeps cases open after a reply.
     public var send: Bool {
         get { box.value.send }
         _modify { Box.makeUnique(&box); yield &box.value.send }
     }
     /// The Cc addresses of the message, as in `ExecuteRequest`. Needs `send`.
-    public var copyTo: [String] {
-        get { box.value.copyTo }
-        _modify { Box.makeUnique(&box); yield &box.value.copyTo }
+    public var cc: [String] {
+        get { box.value.cc }
+        _modify { Box.makeUnique(&box); yield &box.value.cc }
     }
     /// The Bcc addresses of the message, as in `ExecuteRequest`. Needs `send`.
     public var bcc: [String] {
@@ -234,7 +234,7 @@ public struct CreateRequest: Hashable, Sendable, CallMessage, CustomReflectable 
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "title", 3: "requester", 4: "channel", 5: "channel_info", 6: "message", 7: "queue", 8: "priority", 9: "tags", 10: "fields", 11: "links", 12: "as_owner", 13: "files", 14: "send", 60: "copy_to", 61: "bcc", 440: "external_id"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "title", 3: "requester", 4: "channel", 5: "channel_info", 6: "message", 7: "queue", 8: "priority", 9: "tags", 10: "fields", 11: "links", 12: "assign_to_me", 13: "attachments", 14: "send", 60: "cc", 61: "bcc", 440: "external_id"] }
 }
 
 /// One action on a case.
@@ -242,21 +242,21 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
     public enum Action: Hashable, Sendable {
         /// Reply to the customer.
         ///
-        /// If no person has accepted the case, you become its owner, even above your case limit. A reply
+        /// If no person has accepted the case, you become its assignee, even above your case limit. A reply
         /// sets the case to pending, unless the queue or the reply says to keep it open. The email also
         /// goes to everyone on the customer's Cc list. An integration's reply leaves in the company's name,
         /// changes neither status nor assignee, and is no first response.
-        case comment(ReplyAction)
+        case reply(ReplyAction)
         /// Reply to the customer at a later time.
         ///
-        /// You become the owner as with a reply now. The customer sees nothing until then. The reply
-        /// becomes a draft if the customer writes first, or if the case gets another owner or reply, or
+        /// You become the assignee as with a reply now. The customer sees nothing until then. The reply
+        /// becomes a draft if the customer writes first, or if the case gets another assignee or reply, or
         /// ends. A case has one scheduled reply at a time.
-        case scheduleReply(ScheduleAction)
+        case sendLater(SendLaterAction)
         /// Send the scheduled reply now, as your own.
-        case sendScheduledReply(SendScheduledAction)
+        case sendNow(SendNowAction)
         /// Cancel the scheduled reply; it stays on the case as a draft.
-        case cancelScheduledReply(CancelScheduledAction)
+        case cancelSend(CancelSendAction)
         /// Send a saved reply to the customer, and run its steps.
         ///
         /// The reply, the status, the tags, the priority and the queue are one change. If one of them is
@@ -278,7 +278,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         /// The email is kept as an internal note. Replies come back into the case; the customer sees neither.
         case forward(ForwardAction)
         /// As the customer, rate a resolved or closed case. The rating can be changed until the case closes.
-        case submitSurvey(Survey)
+        case rate(SatisfactionRating)
         /// Assign a case to an agent.
         ///
         /// A supervisor offers an unassigned case to an available agent. On a case that has an assignee,
@@ -292,12 +292,12 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         ///
         /// A case can be taken from its queue, from an AI agent, or from a colleague who has not accepted
         /// it or is offline.
-        case assignToMe(TakeAction)
+        case assignToMe(AssignToMeAction)
         /// Escalate a case to a queue, a team or a supervisor.
         case escalate(EscalateAction)
         /// Transfer a case to another queue, with the status new.
         ///
-        /// `take-back` can undo the transfer within ten minutes, unless work on the case has begun.
+        /// `undo-transfer` can undo the transfer within ten minutes, unless work on the case has begun.
         case transferToQueue(QueueAction)
         /// Transfer a case to another agent.
         case transferToAgent(AgentAction)
@@ -307,22 +307,22 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         case reassign(AgentAction)
         /// Undo your transfer of a case to another queue.
         ///
-        /// The case gets its status and owner back. Works for ten minutes, unless work on the case has
+        /// The case gets its status and assignee back. Works for ten minutes, unless work on the case has
         /// begun.
-        case takeBack(EmptyAction)
+        case undoTransfer(EmptyAction)
         /// As a supervisor, dismiss a case's supervisor alert.
-        case helped(EmptyAction)
+        case dismissAlert(EmptyAction)
         /// Put a case on hold for an internal reason.
         case park(ParkAction)
         /// Wait for a third party.
-        case waitForExternal(ExternalWait)
+        case waitOnThirdParty(ThirdPartyWait)
         /// Resume work on a parked or pending case.
         case resume(EmptyAction)
         /// Resolve a case; the customer can object during the reopen window.
         ///
-        /// Without a message nothing is sent. If no person has accepted the case, you become its owner,
+        /// Without a message nothing is sent. If no person has accepted the case, you become its assignee,
         /// even above your case limit.
-        case proposeSolution(SolutionAction)
+        case resolve(ResolveAction)
         /// Resolve a case whose last message needs no reply, such as a thank-you.
         ///
         /// This is a `resolve` without a message, and the case's history says so.
@@ -335,7 +335,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         case rejectSolution(ReasonAction)
         /// Mark the customer's comment on an accepted solution as read.
         case markRead(EmptyAction)
-        /// Reopen a resolved case; it returns to its owner.
+        /// Reopen a resolved case; it returns to its assignee.
         case reopen(ReasonAction)
         /// Close a case. Staff must give close notes; customers need none.
         case close(CloseAction)
@@ -356,7 +356,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         case markSpam(EmptyAction)
         /// As a supervisor, restore a case from the trash.
         ///
-        /// If its owner has left meanwhile, the case waits in its queue. Restoring spam unblocks its
+        /// If its assignee has left meanwhile, the case waits in its queue. Restoring spam unblocks its
         /// sender's address or number, but not a domain.
         case restore(EmptyAction)
         /// As a supervisor, permanently erase a case's contents and customer data.
@@ -401,7 +401,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         case merge(MergeAction)
         /// Open a merged case again.
         ///
-        /// It returns to its owner, or else to its queue. An archived case gets a follow-up, to which the
+        /// It returns to its assignee, or else to its queue. An archived case gets a follow-up, to which the
         /// result refers. Messages that came meanwhile stay on the other case, and can be split off.
         case undoMerge(UndoMergeAction)
         /// As a reviewer or supervisor, rate a case and add remarks. The customer sees neither.
@@ -414,10 +414,10 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         internal var caseIDText: String = ""
         internal var expectedVersion: UInt64?
         internal var seenVersion: UInt64?
-        internal var copyTo: [String] = []
-        internal var without: [String] = []
-        internal var files: [String] = []
-        internal var onlyCopyTo: Bool = false
+        internal var cc: [String] = []
+        internal var removeCc: [String] = []
+        internal var attachments: [String] = []
+        internal var replaceCc: Bool = false
         internal var keepOpen: Bool = false
         internal var bcc: [String] = []
         internal var articles: ArticleUse?
@@ -432,16 +432,16 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
             writer.plain(65, self.keepOpen)
             writer.repeated(60, self.bcc)
             switch self.action {
-            case .comment(let value): writer.put(10, value)
-            case .scheduleReply(let value): writer.put(54, value)
-            case .sendScheduledReply(let value): writer.put(55, value)
-            case .cancelScheduledReply(let value): writer.put(56, value)
+            case .reply(let value): writer.put(10, value)
+            case .sendLater(let value): writer.put(54, value)
+            case .sendNow(let value): writer.put(55, value)
+            case .cancelSend(let value): writer.put(56, value)
             case .macro(let value): writer.put(44, value)
             case .note(let value): writer.put(11, value)
             case .draft(let value): writer.put(43, value)
             case .requestInfo(let value): writer.put(18, value)
             case .forward(let value): writer.put(52, value)
-            case .submitSurvey(let value): writer.put(34, value)
+            case .rate(let value): writer.put(34, value)
             case .assign(let value): writer.put(12, value)
             case .accept(let value): writer.put(13, value)
             case .decline(let value): writer.put(14, value)
@@ -450,12 +450,12 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
             case .transferToQueue(let value): writer.put(26, value)
             case .transferToAgent(let value): writer.put(27, value)
             case .reassign(let value): writer.put(28, value)
-            case .takeBack(let value): writer.put(48, value)
-            case .helped(let value): writer.put(47, value)
+            case .undoTransfer(let value): writer.put(48, value)
+            case .dismissAlert(let value): writer.put(47, value)
             case .park(let value): writer.put(17, value)
-            case .waitForExternal(let value): writer.put(19, value)
+            case .waitOnThirdParty(let value): writer.put(19, value)
             case .resume(let value): writer.put(20, value)
-            case .proposeSolution(let value): writer.put(21, value)
+            case .resolve(let value): writer.put(21, value)
             case .noReplyNeeded(let value): writer.put(45, value)
             case .acceptSolution(let value): writer.put(22, value)
             case .rejectSolution(let value): writer.put(23, value)
@@ -479,10 +479,10 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
             case .review(let value): writer.put(51, value)
             case nil: break
             }
-            writer.plain(7, self.onlyCopyTo)
-            writer.repeated(6, self.files)
-            writer.repeated(5, self.without)
-            writer.repeated(4, self.copyTo)
+            writer.plain(7, self.replaceCc)
+            writer.repeated(6, self.attachments)
+            writer.repeated(5, self.removeCc)
+            writer.repeated(4, self.cc)
             writer.optional(3, self.expectedVersion)
             writer.plain(2, self.caseIDText)
             writer.plain(1, self.idempotencyKey)
@@ -492,22 +492,22 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
             self.idempotencyKey = try reader.plain(1)
             self.caseIDText = try reader.plain(2)
             self.expectedVersion = try reader.optional(3)
-            self.copyTo = try reader.repeated(4)
-            self.without = try reader.repeated(5)
-            self.files = try reader.repeated(6)
-            self.onlyCopyTo = try reader.plain(7)
+            self.cc = try reader.repeated(4)
+            self.removeCc = try reader.repeated(5)
+            self.attachments = try reader.repeated(6)
+            self.replaceCc = try reader.plain(7)
             _ = try reader.reaches(10)
             switch reader.field {
-            case 10: self.action = .comment(try reader.take())
-            case 54: self.action = .scheduleReply(try reader.take())
-            case 55: self.action = .sendScheduledReply(try reader.take())
-            case 56: self.action = .cancelScheduledReply(try reader.take())
+            case 10: self.action = .reply(try reader.take())
+            case 54: self.action = .sendLater(try reader.take())
+            case 55: self.action = .sendNow(try reader.take())
+            case 56: self.action = .cancelSend(try reader.take())
             case 44: self.action = .macro(try reader.take())
             case 11: self.action = .note(try reader.take())
             case 43: self.action = .draft(try reader.take())
             case 18: self.action = .requestInfo(try reader.take())
             case 52: self.action = .forward(try reader.take())
-            case 34: self.action = .submitSurvey(try reader.take())
+            case 34: self.action = .rate(try reader.take())
             case 12: self.action = .assign(try reader.take())
             case 13: self.action = .accept(try reader.take())
             case 14: self.action = .decline(try reader.take())
@@ -516,12 +516,12 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
             case 26: self.action = .transferToQueue(try reader.take())
             case 27: self.action = .transferToAgent(try reader.take())
             case 28: self.action = .reassign(try reader.take())
-            case 48: self.action = .takeBack(try reader.take())
-            case 47: self.action = .helped(try reader.take())
+            case 48: self.action = .undoTransfer(try reader.take())
+            case 47: self.action = .dismissAlert(try reader.take())
             case 17: self.action = .park(try reader.take())
-            case 19: self.action = .waitForExternal(try reader.take())
+            case 19: self.action = .waitOnThirdParty(try reader.take())
             case 20: self.action = .resume(try reader.take())
-            case 21: self.action = .proposeSolution(try reader.take())
+            case 21: self.action = .resolve(try reader.take())
             case 45: self.action = .noReplyNeeded(try reader.take())
             case 22: self.action = .acceptSolution(try reader.take())
             case 23: self.action = .rejectSolution(try reader.take())
@@ -586,34 +586,34 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
     }
     /// CC addresses for a staff comment, question or solution, in addition to the customer's CC list.
     /// The total is limited to 20, and the help desk's own addresses are not allowed.
-    public var copyTo: [String] {
-        get { box.value.copyTo }
-        _modify { Box.makeUnique(&box); yield &box.value.copyTo }
+    public var cc: [String] {
+        get { box.value.cc }
+        _modify { Box.makeUnique(&box); yield &box.value.cc }
     }
     /// The addresses to remove from the CC list.
-    public var without: [String] {
-        get { box.value.without }
-        _modify { Box.makeUnique(&box); yield &box.value.without }
+    public var removeCc: [String] {
+        get { box.value.removeCc }
+        _modify { Box.makeUnique(&box); yield &box.value.removeCc }
     }
     /// The files to attach to the action's text, as tokens from `Upload`. At most 20 files and 25 MiB
     /// in total.
-    public var files: [String] {
-        get { box.value.files }
-        _modify { Box.makeUnique(&box); yield &box.value.files }
+    public var attachments: [String] {
+        get { box.value.attachments }
+        _modify { Box.makeUnique(&box); yield &box.value.attachments }
     }
-    /// If true, only the addresses in `copy_to` get a copy. An address that joined the customer's CC
+    /// If true, only the addresses in `cc` get a copy. An address that joined the customer's CC
     /// list since the caller read it then gets none.
-    public var onlyCopyTo: Bool {
-        get { box.value.onlyCopyTo }
-        _modify { Box.makeUnique(&box); yield &box.value.onlyCopyTo }
+    public var replaceCc: Bool {
+        get { box.value.replaceCc }
+        _modify { Box.makeUnique(&box); yield &box.value.replaceCc }
     }
-    /// If true, a `comment` or `schedule_reply` leaves the case open instead of setting it to pending.
+    /// If true, a `comment` or `send_later` leaves the case open instead of setting it to pending.
     public var keepOpen: Bool {
         get { box.value.keepOpen }
         _modify { Box.makeUnique(&box); yield &box.value.keepOpen }
     }
     /// Bcc addresses for this one comment, question or solution. Only staff can read them, and they
-    /// count towards the limit of `copy_to`. An address that is also in Cc is removed from there.
+    /// count towards the limit of `cc`. An address that is also in Cc is removed from there.
     public var bcc: [String] {
         get { box.value.bcc }
         _modify { Box.makeUnique(&box); yield &box.value.bcc }
@@ -641,7 +641,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "case_id", 3: "expected_version", 460: "seen_version", 4: "copy_to", 5: "without", 6: "files", 7: "only_copy_to", 65: "keep_open", 60: "bcc", 190: "articles", 191: "hand_over", 10: "comment", 54: "schedule_reply", 55: "send_scheduled_reply", 56: "cancel_scheduled_reply", 44: "macro", 11: "note", 43: "draft", 18: "request_info", 52: "forward", 34: "submit_survey", 12: "assign", 13: "accept", 14: "decline", 15: "assign_to_me", 16: "escalate", 26: "transfer_to_queue", 27: "transfer_to_agent", 28: "reassign", 48: "take_back", 47: "helped", 17: "park", 19: "wait_for_external", 20: "resume", 21: "propose_solution", 45: "no_reply_needed", 22: "accept_solution", 23: "reject_solution", 46: "mark_read", 24: "reopen", 25: "close", 42: "withdraw", 29: "delete", 39: "mark_spam", 40: "restore", 41: "erase", 57: "redact", 30: "update", 31: "add_tag", 32: "remove_tag", 33: "link", 49: "mark_sender", 50: "split", 58: "merge", 59: "undo_merge", 51: "review"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "case_id", 3: "expected_version", 460: "seen_version", 4: "cc", 5: "remove_cc", 6: "attachments", 7: "replace_cc", 65: "keep_open", 60: "bcc", 190: "articles", 191: "hand_over", 10: "reply", 54: "send_later", 55: "send_now", 56: "cancel_send", 44: "macro", 11: "note", 43: "draft", 18: "request_info", 52: "forward", 34: "rate", 12: "assign", 13: "accept", 14: "decline", 15: "assign_to_me", 16: "escalate", 26: "transfer_to_queue", 27: "transfer_to_agent", 28: "reassign", 48: "undo_transfer", 47: "dismiss_alert", 17: "park", 19: "wait_on_third_party", 20: "resume", 21: "resolve", 45: "no_reply_needed", 22: "accept_solution", 23: "reject_solution", 46: "mark_read", 24: "reopen", 25: "close", 42: "withdraw", 29: "delete", 39: "mark_spam", 40: "restore", 41: "erase", 57: "redact", 30: "update", 31: "add_tag", 32: "remove_tag", 33: "link", 49: "mark_sender", 50: "split", 58: "merge", 59: "undo_merge", 51: "review"] }
 
     /// The case's ID or number. Required.
     public var caseID: CaseID? {
@@ -686,7 +686,7 @@ public struct ReplyAction: Hashable, Sendable, CallMessage {
 }
 
 /// A reply to send later.
-public struct ScheduleAction: Hashable, Sendable, CallMessage {
+public struct SendLaterAction: Hashable, Sendable, CallMessage {
     /// The reply.
     public var text: String = ""
     /// The time at which the reply is sent: in the future, and at most 90 days from now. Required.
@@ -712,7 +712,7 @@ public struct ScheduleAction: Hashable, Sendable, CallMessage {
 }
 
 /// Identifies the scheduled reply to send.
-public struct SendScheduledAction: Hashable, Sendable, CallMessage {
+public struct SendNowAction: Hashable, Sendable, CallMessage {
     /// Do it only if the scheduled reply has this number in the case's history.
     public var entry: UInt64 = 0
 
@@ -730,7 +730,7 @@ public struct SendScheduledAction: Hashable, Sendable, CallMessage {
 }
 
 /// Identifies the scheduled reply to cancel.
-public struct CancelScheduledAction: Hashable, Sendable, CallMessage {
+public struct CancelSendAction: Hashable, Sendable, CallMessage {
     /// Do it only if the scheduled reply has this number in the case's history.
     public var entry: UInt64 = 0
     /// Remove the reply or its draft from the case.
@@ -809,7 +809,7 @@ public struct PreviewRedactionRequest: Hashable, Sendable, CallMessage {
 /// The places of some words in a case, and in the cases that are merged with it.
 public struct RedactionPreview: Hashable, Sendable, CallMessage {
     /// The number of places. The text and the HTML of one email count once.
-    public var places: UInt32 = 0
+    public var matches: UInt32 = 0
     /// The number of raw emails, chats and call records that would be deleted.
     public var originals: UInt32 = 0
     /// The first 50 places.
@@ -820,16 +820,16 @@ public struct RedactionPreview: Hashable, Sendable, CallMessage {
     public func writeFields(to writer: inout ProtoWriter) {
         writer.repeated(3, self.excerpts)
         writer.plain(2, self.originals)
-        writer.plain(1, self.places)
+        writer.plain(1, self.matches)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.places = try reader.plain(1)
+        self.matches = try reader.plain(1)
         self.originals = try reader.plain(2)
         self.excerpts = try reader.repeated(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "places", 2: "originals", 3: "excerpts"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "matches", 2: "originals", 3: "excerpts"] }
 }
 
 /// One place of the words to redact.
@@ -918,8 +918,8 @@ public struct UndoMergeAction: Hashable, Sendable, CallMessage {
 }
 
 /// The arguments for taking a case.
-public struct TakeAction: Hashable, Sendable, CallMessage {
-    /// The unavailable owner to take the case from. Needed only if a person has accepted the case.
+public struct AssignToMeAction: Hashable, Sendable, CallMessage {
+    /// The unavailable assignee to take the case from. Needed only if a person has accepted the case.
     public var from: String = ""
 
     public init() {}
@@ -1172,7 +1172,7 @@ public struct ParkAction: Hashable, Sendable, CallMessage {
 }
 
 /// Proposes a solution.
-public struct SolutionAction: Hashable, Sendable, CallMessage {
+public struct ResolveAction: Hashable, Sendable, CallMessage {
     /// The resolution note, for staff. Optional.
     public var note: String = ""
     /// The message to the customer. It is required if the customer has had no reply yet, in writing or
@@ -1201,7 +1201,7 @@ public struct UpdateAction: Hashable, Sendable, CallMessage {
     /// The requester's name.
     public var requesterName: String?
     /// The requester's address.
-    public var requesterAddress: String?
+    public var requesterEmail: String?
     /// The requester's phone number.
     public var requesterPhone: String?
     /// The new priority. Unset leaves it unchanged. Staff only.
@@ -1234,7 +1234,7 @@ public struct UpdateAction: Hashable, Sendable, CallMessage {
         writer.repeated(6, self.fields)
         writer.optional(5, self.priority)
         writer.optional(4, self.requesterPhone)
-        writer.optional(3, self.requesterAddress)
+        writer.optional(3, self.requesterEmail)
         writer.optional(2, self.requesterName)
         writer.optional(1, self.title)
     }
@@ -1242,7 +1242,7 @@ public struct UpdateAction: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.title = try reader.optional(1)
         self.requesterName = try reader.optional(2)
-        self.requesterAddress = try reader.optional(3)
+        self.requesterEmail = try reader.optional(3)
         self.requesterPhone = try reader.optional(4)
         self.priority = try reader.known(5)
         self.fields = try reader.repeated(6)
@@ -1253,7 +1253,7 @@ public struct UpdateAction: Hashable, Sendable, CallMessage {
         self.assignee = try reader.optional(463)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "title", 2: "requester_name", 3: "requester_address", 4: "requester_phone", 5: "priority", 6: "fields", 440: "external_id", 460: "add_tags", 461: "remove_tags", 462: "queue", 463: "assignee"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "title", 2: "requester_name", 3: "requester_email", 4: "requester_phone", 5: "priority", 6: "fields", 440: "external_id", 460: "add_tags", 461: "remove_tags", 462: "queue", 463: "assignee"] }
 }
 
 /// One action on several cases.
@@ -1272,7 +1272,7 @@ public struct BulkRequest: Hashable, Sendable, CallMessage, CustomReflectable {
         /// Assigns the cases to the caller, except those that another person has accepted.
         case assignToMe(EmptyAction)
         /// Resolves the cases.
-        case resolve(SolutionAction)
+        case resolve(ResolveAction)
         /// Closes the cases.
         case close(CloseAction)
         /// Moves the cases to the trash as spam, and blocks their senders.
@@ -1633,21 +1633,21 @@ public struct MentionableRequest: Hashable, Sendable, CallMessage {
     package var caseIDText: String = ""
     /// The beginning of a name, or of a word of a display name, in any letter case. At most 320 bytes.
     /// Empty matches everybody.
-    public var words: String = ""
+    public var query: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(2, self.words)
+        writer.plain(2, self.query)
         writer.plain(1, self.caseIDText)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.caseIDText = try reader.plain(1)
-        self.words = try reader.plain(2)
+        self.query = try reader.plain(2)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "words"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "query"] }
 
     /// The case's ID or number. Required.
     public var caseID: CaseID? {
@@ -1659,7 +1659,7 @@ public struct MentionableRequest: Hashable, Sendable, CallMessage {
 /// The people whom a note can mention.
 public struct MentionableResponse: Hashable, Sendable, CallMessage {
     /// Sorted by name. Only `name`, `display_name` and `role` are set.
-    public var people: [Principal] = []
+    public var people: [User] = []
 
     public init() {}
 
@@ -1719,17 +1719,17 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var statuses: [CaseStatus] = []
         internal var queue: String = ""
         internal var team: String = ""
-        internal var owner: String = ""
+        internal var assignee: String = ""
         internal var requester: String = ""
         internal var tag: String = ""
         internal var order: ListOrder?
         internal var pageSize: UInt32 = 0
         internal var pageToken: String = ""
         internal var priorities: [Priority] = []
-        internal var unread: Bool = false
-        internal var changedSinceMs: Int64 = 0
-        internal var needsHelpFrom: String = ""
-        internal var words: String = ""
+        internal var hasUnreadFeedback: Bool = false
+        internal var updatedSinceMs: Int64 = 0
+        internal var alerted: String = ""
+        internal var query: String = ""
         internal var channel: CaseChannel?
         internal var inCall: Bool = false
         internal var mentionsMe: Bool = false
@@ -1742,17 +1742,17 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
             writer.plain(240, self.mentionsMe)
             writer.plain(105, self.inCall)
             writer.optional(70, self.channel)
-            writer.plain(15, self.needsHelpFrom)
-            writer.plain(14, self.unread)
-            writer.plain(12, self.changedSinceMs)
+            writer.plain(15, self.alerted)
+            writer.plain(14, self.hasUnreadFeedback)
+            writer.plain(12, self.updatedSinceMs)
             writer.repeated(11, self.priorities)
-            writer.plain(10, self.words)
+            writer.plain(10, self.query)
             writer.plain(9, self.pageToken)
             writer.plain(8, self.pageSize)
             writer.optional(7, self.order)
             writer.plain(6, self.tag)
             writer.plain(5, self.requester)
-            writer.plain(4, self.owner)
+            writer.plain(4, self.assignee)
             writer.plain(3, self.team)
             writer.plain(2, self.queue)
             writer.repeated(1, self.statuses)
@@ -1762,17 +1762,17 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
             self.statuses = try reader.repeated(1)
             self.queue = try reader.plain(2)
             self.team = try reader.plain(3)
-            self.owner = try reader.plain(4)
+            self.assignee = try reader.plain(4)
             self.requester = try reader.plain(5)
             self.tag = try reader.plain(6)
             self.order = try reader.known(7)
             self.pageSize = try reader.plain(8)
             self.pageToken = try reader.plain(9)
-            self.words = try reader.plain(10)
+            self.query = try reader.plain(10)
             self.priorities = try reader.repeated(11)
-            self.changedSinceMs = try reader.plain(12)
-            self.unread = try reader.plain(14)
-            self.needsHelpFrom = try reader.plain(15)
+            self.updatedSinceMs = try reader.plain(12)
+            self.hasUnreadFeedback = try reader.plain(14)
+            self.alerted = try reader.plain(15)
             self.channel = try reader.known(70)
             self.inCall = try reader.plain(105)
             self.mentionsMe = try reader.plain(240)
@@ -1786,7 +1786,7 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
     /// cases, and only while those cases can be restored.
     ///
     /// In a work list, an empty value also excludes archived cases. A request is a work list if it
-    /// filters by queue, team or owner, or sorts in queue, deadline or work order. A request with
+    /// filters by queue, team or assignee, or sorts in queue, deadline or work order. A request with
     /// `words` or `requester` is never a work list.
     public var statuses: [CaseStatus] {
         get { box.value.statuses }
@@ -1802,12 +1802,12 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.team }
         _modify { Box.makeUnique(&box); yield &box.value.team }
     }
-    /// Matches only cases with this owner. "me" means the caller.
-    public var owner: String {
-        get { box.value.owner }
-        _modify { Box.makeUnique(&box); yield &box.value.owner }
+    /// Matches only cases with this assignee. "me" means the caller.
+    public var assignee: String {
+        get { box.value.assignee }
+        _modify { Box.makeUnique(&box); yield &box.value.assignee }
     }
-    /// Matches only cases of the requester with this principal ID.
+    /// Matches only cases of the requester with this user ID.
     public var requester: String {
         get { box.value.requester }
         _modify { Box.makeUnique(&box); yield &box.value.requester }
@@ -1840,29 +1840,29 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
     }
     /// Matches only cases with an unread closing comment from the customer. See `Case.unread`. Staff
     /// only.
-    public var unread: Bool {
-        get { box.value.unread }
-        _modify { Box.makeUnique(&box); yield &box.value.unread }
+    public var hasUnreadFeedback: Bool {
+        get { box.value.hasUnreadFeedback }
+        _modify { Box.makeUnique(&box); yield &box.value.hasUnreadFeedback }
     }
     /// Matches only cases changed at or after this time.
-    package var changedSinceMs: Int64 {
-        get { box.value.changedSinceMs }
-        _modify { Box.makeUnique(&box); yield &box.value.changedSinceMs }
+    package var updatedSinceMs: Int64 {
+        get { box.value.updatedSinceMs }
+        _modify { Box.makeUnique(&box); yield &box.value.updatedSinceMs }
     }
     /// Matches only cases for which this supervisor was alerted to help. "me" means the caller. Staff
     /// only.
-    public var needsHelpFrom: String {
-        get { box.value.needsHelpFrom }
-        _modify { Box.makeUnique(&box); yield &box.value.needsHelpFrom }
+    public var alerted: String {
+        get { box.value.alerted }
+        _modify { Box.makeUnique(&box); yield &box.value.alerted }
     }
     /// A search, as in `SearchRequest.query`, of at most 256 bytes. The list holds only the cases that
     /// it finds. Staff only.
     ///
     /// A page may be short or empty before the end of the list. The response then reports how far the
     /// search got, and its token continues the search.
-    public var words: String {
-        get { box.value.words }
-        _modify { Box.makeUnique(&box); yield &box.value.words }
+    public var query: String {
+        get { box.value.query }
+        _modify { Box.makeUnique(&box); yield &box.value.query }
     }
     /// Matches only cases whose first contact arrived through this channel.
     public var channel: CaseChannel? {
@@ -1896,7 +1896,7 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "statuses", 2: "queue", 3: "team", 4: "owner", 5: "requester", 6: "tag", 7: "order", 8: "page_size", 9: "page_token", 11: "priorities", 14: "unread", 12: "changed_since", 15: "needs_help_from", 10: "words", 70: "channel", 105: "in_call", 240: "mentions_me", 440: "external_id"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "statuses", 2: "queue", 3: "team", 4: "assignee", 5: "requester", 6: "tag", 7: "order", 8: "page_size", 9: "page_token", 11: "priorities", 14: "has_unread_feedback", 12: "updated_since", 15: "alerted", 10: "query", 70: "channel", 105: "in_call", 240: "mentions_me", 440: "external_id"] }
 }
 
 /// A request to count cases.
@@ -1936,7 +1936,7 @@ public struct CountResponse: Hashable, Sendable, CallMessage {
 }
 
 /// A request for the mails that await delivery.
-public struct MailsRequest: Hashable, Sendable, CallMessage {
+public struct ListOutboxRequest: Hashable, Sendable, CallMessage {
     /// The most emails on the page, from 1 to 500. The default is 100.
     public var pageSize: UInt32 = 0
     /// The `next_page_token` of the previous page.
@@ -1958,9 +1958,9 @@ public struct MailsRequest: Hashable, Sendable, CallMessage {
 }
 
 /// Mails to customers that have not been delivered yet.
-public struct MailsResponse: Hashable, Sendable, CallMessage {
+public struct ListOutboxResponse: Hashable, Sendable, CallMessage {
     /// The mails that have waited longest, oldest first.
-    public var mails: [PendingDelivery] = []
+    public var emails: [Delivery] = []
     /// The number of emails on all pages.
     public var count: UInt64 = 0
     /// The `page_token` of the next page. Null on the last page.
@@ -1971,20 +1971,20 @@ public struct MailsResponse: Hashable, Sendable, CallMessage {
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(3, self.nextPageToken)
         writer.plain(2, self.count)
-        writer.repeated(1, self.mails)
+        writer.repeated(1, self.emails)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.mails = try reader.repeated(1)
+        self.emails = try reader.repeated(1)
         self.count = try reader.plain(2)
         self.nextPageToken = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "mails", 2: "count", 3: "next_page_token"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "emails", 2: "count", 3: "next_page_token"] }
 }
 
 /// Selects the mails to retry immediately.
-public struct RetryMailsRequest: Hashable, Sendable, CallMessage {
+public struct RetryOutboxRequest: Hashable, Sendable, CallMessage {
     /// Retries only the mails of this case. Empty selects all cases.
     package var caseIDText: String = ""
 
@@ -2008,7 +2008,7 @@ public struct RetryMailsRequest: Hashable, Sendable, CallMessage {
 }
 
 /// The result of a request to retry mails.
-public struct RetryMailsResponse: Hashable, Sendable, CallMessage {
+public struct RetryOutboxResponse: Hashable, Sendable, CallMessage {
     /// The number of mails being retried. They are sent as fast as the relay's rate limit allows.
     public var count: UInt64 = 0
 
@@ -2032,7 +2032,7 @@ public struct PreviewEmailRequest: Hashable, Sendable, CallMessage {
     /// The number of a reply's history entry. 0 selects the latest reply. The call works also if no
     /// email was sent because none is set up.
     public var entry: UInt64 = 0
-    /// Values for the settings `centre-name`, `brand-color`, `website`, `sender-name`, `signature`,
+    /// Values for the settings `company-name`, `brand-color`, `website`, `sender-name`, `signature`,
     /// `language` and `satisfaction-question`. A signature given here also replaces a person's or a
     /// queue's own.
     public var settings: [NamedValue] = []
@@ -2077,11 +2077,11 @@ public struct EmailPreview: Hashable, Sendable, CallMessage {
     /// The name in From. May be empty.
     public var fromName: String = ""
     /// The address in From. Empty if there is no address to send from yet.
-    public var fromAddress: String = ""
+    public var fromEmail: String = ""
     /// The name in To. May be empty.
     public var toName: String = ""
     /// The address in To. Empty if the customer has none.
-    public var toAddress: String = ""
+    public var toEmail: String = ""
     /// The subject.
     public var subject: String = ""
     /// The text part.
@@ -2098,28 +2098,28 @@ public struct EmailPreview: Hashable, Sendable, CallMessage {
         writer.plain(7, self.html)
         writer.plain(6, self.text)
         writer.plain(5, self.subject)
-        writer.plain(4, self.toAddress)
+        writer.plain(4, self.toEmail)
         writer.plain(3, self.toName)
-        writer.plain(2, self.fromAddress)
+        writer.plain(2, self.fromEmail)
         writer.plain(1, self.fromName)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.fromName = try reader.plain(1)
-        self.fromAddress = try reader.plain(2)
+        self.fromEmail = try reader.plain(2)
         self.toName = try reader.plain(3)
-        self.toAddress = try reader.plain(4)
+        self.toEmail = try reader.plain(4)
         self.subject = try reader.plain(5)
         self.text = try reader.plain(6)
         self.html = try reader.plain(7)
         self.attachments = try reader.repeated(8)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "from_name", 2: "from_address", 3: "to_name", 4: "to_address", 5: "subject", 6: "text", 7: "html", 8: "attachments"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "from_name", 2: "from_email", 3: "to_name", 4: "to_email", 5: "subject", 6: "text", 7: "html", 8: "attachments"] }
 }
 
 /// The other staff who are viewing a case.
-public struct LookersResponse: Hashable, Sendable, CallMessage {
+public struct Viewers: Hashable, Sendable, CallMessage {
     /// The viewers' names in the directory.
     public var names: [String] = []
 
@@ -2144,7 +2144,7 @@ public struct ListResponse: Hashable, Sendable, CallMessage {
     public var nextPageToken: String = ""
     /// How far back the search has scanned. Set only if the sort order puts active cases first, and
     /// absent on the last page.
-    public var reach: ListReach?
+    public var searchProgress: SearchProgress?
     /// True if the list has `words`, and a search index is being rebuilt or has fallen behind, so that
     /// cases may be missing.
     public var incomplete: Bool = false
@@ -2153,7 +2153,7 @@ public struct ListResponse: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(380, self.incomplete)
-        writer.optional(3, self.reach)
+        writer.optional(3, self.searchProgress)
         writer.plain(2, self.nextPageToken)
         writer.repeated(1, self.cases)
     }
@@ -2161,15 +2161,15 @@ public struct ListResponse: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.cases = try reader.repeated(1)
         self.nextPageToken = try reader.plain(2)
-        self.reach = try reader.optional(3)
+        self.searchProgress = try reader.optional(3)
         self.incomplete = try reader.plain(380)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "cases", 2: "next_page_token", 3: "reach", 380: "incomplete"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "cases", 2: "next_page_token", 3: "search_progress", 380: "incomplete"] }
 }
 
 /// How far a search got. A search scans active cases and then ended cases, each newest first.
-public struct ListReach: Hashable, Sendable, CallMessage {
+public struct SearchProgress: Hashable, Sendable, CallMessage {
     /// True if all active cases and some of the ended cases have been scanned.
     public var ended: Bool = false
     /// The search has scanned all cases created at or after this time. If `ended` is true, it has
@@ -2192,7 +2192,7 @@ public struct ListReach: Hashable, Sendable, CallMessage {
 }
 
 /// A request for a page of a case's history.
-public struct HistoryRequest: Hashable, Sendable, CallMessage {
+public struct ListEntriesRequest: Hashable, Sendable, CallMessage {
     /// The case's ID or number. Required.
     package var caseIDText: String = ""
     /// Leaves out the entries up to this number.
@@ -2203,13 +2203,13 @@ public struct HistoryRequest: Hashable, Sendable, CallMessage {
     public var pageToken: String = ""
     /// If true, returns the full text of mails. Otherwise quoted text is omitted, and each message
     /// reports the number of omitted lines.
-    public var wholeTexts: Bool = false
+    public var includeQuoted: Bool = false
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(5, self.pageToken)
-        writer.plain(4, self.wholeTexts)
+        writer.plain(4, self.includeQuoted)
         writer.plain(3, self.pageSize)
         writer.plain(2, self.afterEntry)
         writer.plain(1, self.caseIDText)
@@ -2219,11 +2219,11 @@ public struct HistoryRequest: Hashable, Sendable, CallMessage {
         self.caseIDText = try reader.plain(1)
         self.afterEntry = try reader.plain(2)
         self.pageSize = try reader.plain(3)
-        self.wholeTexts = try reader.plain(4)
+        self.includeQuoted = try reader.plain(4)
         self.pageToken = try reader.plain(5)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "after_entry", 3: "page_size", 5: "page_token", 4: "whole_texts"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "after_entry", 3: "page_size", 5: "page_token", 4: "include_quoted"] }
 
     /// The case's ID or number. Required.
     public var caseID: CaseID? {
@@ -2233,9 +2233,9 @@ public struct HistoryRequest: Hashable, Sendable, CallMessage {
 }
 
 /// A page of a history.
-public struct HistoryResponse: Hashable, Sendable, CallMessage {
+public struct ListEntriesResponse: Hashable, Sendable, CallMessage {
     /// The entries, sorted by number.
-    public var entries: [CaseEntry] = []
+    public var entries: [Entry] = []
     /// The `page_token` of the next page. Null on the last page.
     public var nextPageToken: String = ""
 
@@ -2255,7 +2255,7 @@ public struct HistoryResponse: Hashable, Sendable, CallMessage {
 }
 
 /// Identifies the case to verify.
-public struct VerifyRequest: Hashable, Sendable, CallMessage {
+public struct VerifyCaseAuditLogRequest: Hashable, Sendable, CallMessage {
     /// The case's ID or number. Required.
     package var caseIDText: String = ""
 
@@ -2279,7 +2279,7 @@ public struct VerifyRequest: Hashable, Sendable, CallMessage {
 }
 
 /// The result of verifying an audit chain.
-public struct VerifyResponse: Hashable, Sendable, CallMessage {
+public struct VerifyCaseAuditLogResponse: Hashable, Sendable, CallMessage {
     /// True if the chain is intact.
     public var valid: Bool = false
     /// The number of chain links checked.
@@ -2314,7 +2314,7 @@ public struct VerifyResponse: Hashable, Sendable, CallMessage {
 }
 
 /// Identifies a raw message.
-public struct GetRawRequest: Hashable, Sendable, CallMessage {
+public struct GetOriginalEmailRequest: Hashable, Sendable, CallMessage {
     /// The case's ID or number.
     package var caseIDText: String = ""
     /// The entry's number.
@@ -2342,21 +2342,21 @@ public struct GetRawRequest: Hashable, Sendable, CallMessage {
 }
 
 /// A raw message.
-public struct GetRawResponse: Hashable, Sendable, CallMessage {
+public struct GetOriginalEmailResponse: Hashable, Sendable, CallMessage {
     /// The message as received, at most 4 MiB.
-    public var raw: [UInt8] = []
+    public var content: [UInt8] = []
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(1, self.raw)
+        writer.plain(1, self.content)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.raw = try reader.plain(1)
+        self.content = try reader.plain(1)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "raw"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "content"] }
 }
 
 /// The starting position and filter of a watch.
@@ -2374,7 +2374,7 @@ public struct WatchRequest: Hashable, Sendable, CallMessage {
     /// The batching interval in milliseconds, at most 1,000. Batched changes have no resume tokens; a
     /// heartbeat after each batch carries one for the whole batch. With 0, each change is sent
     /// immediately with its own token.
-    public var gatherMs: UInt32 = 0
+    public var batchMs: UInt32 = 0
     /// True if the watch comes from the agents' web UI. An agent counts as absent one minute after
     /// closing their last tab of that UI.
     public var desk: Bool = false
@@ -2387,7 +2387,7 @@ public struct WatchRequest: Hashable, Sendable, CallMessage {
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(95, self.hints)
         writer.plain(6, self.desk)
-        writer.plain(5, self.gatherMs)
+        writer.plain(5, self.batchMs)
         writer.optional(4, self.list)
         writer.plain(3, self.caseIDText)
         writer.plain(2, self.fromStart)
@@ -2399,12 +2399,12 @@ public struct WatchRequest: Hashable, Sendable, CallMessage {
         self.fromStart = try reader.plain(2)
         self.caseIDText = try reader.plain(3)
         self.list = try reader.optional(4)
-        self.gatherMs = try reader.plain(5)
+        self.batchMs = try reader.plain(5)
         self.desk = try reader.plain(6)
         self.hints = try reader.plain(95)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "resume_token", 2: "from_start", 3: "case_id", 4: "list", 5: "gather_ms", 6: "desk", 95: "hints"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "resume_token", 2: "from_start", 3: "case_id", 4: "list", 5: "batch_ms", 6: "desk", 95: "hints"] }
 
     /// Watches only this case; its resume tokens serve only for this case. If empty, watches all cases
     /// that the caller may see.
@@ -2418,19 +2418,19 @@ public struct WatchRequest: Hashable, Sendable, CallMessage {
 public struct WatchEvent: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var resumeToken: String = ""
-        internal var caseIDText: String = ""
+        internal var idText: String = ""
         internal var version: UInt64 = 0
-        internal var atMs: Int64 = 0
+        internal var createdAtMs: Int64 = 0
         internal var action: String = ""
         internal var status: CaseStatus?
-        internal var owner: String = ""
+        internal var assignee: String = ""
         internal var actor: String = ""
-        internal var gone: Bool = false
+        internal var removed: Bool = false
         internal var heartbeat: Bool = false
         internal var queue: String = ""
         internal var team: String = ""
-        internal var needsYourHelp: Bool = false
-        internal var before: WatchPlace?
+        internal var alertsYou: Bool = false
+        internal var before: PreviousState?
         internal var problems: [Problem] = []
         internal var hint: ChatHint?
         internal var actorName: String = ""
@@ -2443,37 +2443,37 @@ public struct WatchEvent: Hashable, Sendable, CallMessage, CustomReflectable {
             writer.plain(96, self.actorName)
             writer.optional(95, self.hint)
             writer.repeated(20, self.problems)
-            writer.plain(14, self.needsYourHelp)
+            writer.plain(14, self.alertsYou)
             writer.optional(13, self.before)
             writer.plain(12, self.team)
             writer.plain(11, self.queue)
             writer.plain(10, self.heartbeat)
-            writer.plain(9, self.gone)
+            writer.plain(9, self.removed)
             writer.plain(8, self.actor)
-            writer.plain(7, self.owner)
+            writer.plain(7, self.assignee)
             writer.optional(6, self.status)
             writer.plain(5, self.action)
-            writer.plain(4, self.atMs)
+            writer.plain(4, self.createdAtMs)
             writer.plain(3, self.version)
-            writer.plain(2, self.caseIDText)
+            writer.plain(2, self.idText)
             writer.plain(1, self.resumeToken)
         }
 
         internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
             self.resumeToken = try reader.plain(1)
-            self.caseIDText = try reader.plain(2)
+            self.idText = try reader.plain(2)
             self.version = try reader.plain(3)
-            self.atMs = try reader.plain(4)
+            self.createdAtMs = try reader.plain(4)
             self.action = try reader.plain(5)
             self.status = try reader.known(6)
-            self.owner = try reader.plain(7)
+            self.assignee = try reader.plain(7)
             self.actor = try reader.plain(8)
-            self.gone = try reader.plain(9)
+            self.removed = try reader.plain(9)
             self.heartbeat = try reader.plain(10)
             self.queue = try reader.plain(11)
             self.team = try reader.plain(12)
             self.before = try reader.optional(13)
-            self.needsYourHelp = try reader.plain(14)
+            self.alertsYou = try reader.plain(14)
             self.problems = try reader.allKnown(20)
             self.hint = try reader.known(95)
             self.actorName = try reader.plain(96)
@@ -2489,9 +2489,9 @@ public struct WatchEvent: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.resumeToken }
     }
     /// The case.
-    package var caseIDText: String {
-        get { box.value.caseIDText }
-        _modify { Box.makeUnique(&box); yield &box.value.caseIDText }
+    package var idText: String {
+        get { box.value.idText }
+        _modify { Box.makeUnique(&box); yield &box.value.idText }
     }
     /// The case's version after the change.
     public var version: UInt64 {
@@ -2499,9 +2499,9 @@ public struct WatchEvent: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.version }
     }
     /// The time of the change, by the shard's clock.
-    package var atMs: Int64 {
-        get { box.value.atMs }
-        _modify { Box.makeUnique(&box); yield &box.value.atMs }
+    package var createdAtMs: Int64 {
+        get { box.value.createdAtMs }
+        _modify { Box.makeUnique(&box); yield &box.value.createdAtMs }
     }
     /// The action's name, as used by casectl.
     public var action: String {
@@ -2513,21 +2513,21 @@ public struct WatchEvent: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.status }
         _modify { Box.makeUnique(&box); yield &box.value.status }
     }
-    /// The case's owner after the change. Empty if there is none.
-    public var owner: String {
-        get { box.value.owner }
-        _modify { Box.makeUnique(&box); yield &box.value.owner }
+    /// The case's assignee after the change. Empty if there is none.
+    public var assignee: String {
+        get { box.value.assignee }
+        _modify { Box.makeUnique(&box); yield &box.value.assignee }
     }
-    /// The principal who made the change.
+    /// The user who made the change.
     public var actor: String {
         get { box.value.actor }
         _modify { Box.makeUnique(&box); yield &box.value.actor }
     }
     /// True if the case left the watched list or is no longer visible to the caller. Only the ID and
     /// `before` are then set.
-    public var gone: Bool {
-        get { box.value.gone }
-        _modify { Box.makeUnique(&box); yield &box.value.gone }
+    public var removed: Bool {
+        get { box.value.removed }
+        _modify { Box.makeUnique(&box); yield &box.value.removed }
     }
     /// True if the event carries no change. It only advances the token or shows that the connection is
     /// alive.
@@ -2546,14 +2546,14 @@ public struct WatchEvent: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.team }
     }
     /// True if the case needs help from the calling supervisor. The supervisor is alerted if `action`
-    /// is also `call-for-help`.
-    public var needsYourHelp: Bool {
-        get { box.value.needsYourHelp }
-        _modify { Box.makeUnique(&box); yield &box.value.needsYourHelp }
+    /// is also `supervisor-alert`.
+    public var alertsYou: Bool {
+        get { box.value.alertsYou }
+        _modify { Box.makeUnique(&box); yield &box.value.alertsYou }
     }
     /// The case's previous status and assignment, if they changed. Empty if the case did not exist or
     /// was not visible to the caller. Staff only.
-    public var before: WatchPlace? {
+    public var before: PreviousState? {
         get { box.value.before }
         _modify { Box.makeUnique(&box); yield &box.value.before }
     }
@@ -2591,47 +2591,47 @@ public struct WatchEvent: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "resume_token", 2: "case_id", 3: "version", 4: "at", 5: "action", 6: "status", 7: "owner", 8: "actor", 9: "gone", 10: "heartbeat", 11: "queue", 12: "team", 14: "needs_your_help", 13: "before", 20: "problems", 95: "hint", 96: "actor_name", 210: "presence"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "resume_token", 2: "id", 3: "version", 4: "created_at", 5: "action", 6: "status", 7: "assignee", 8: "actor", 9: "removed", 10: "heartbeat", 11: "queue", 12: "team", 14: "alerts_you", 13: "before", 20: "problems", 95: "hint", 96: "actor_name", 210: "presence"] }
 
     /// The case.
-    public var caseID: CaseID? {
-        get { CaseID(caseIDText) }
-        set { caseIDText = newValue?.description ?? "" }
+    public var id: CaseID? {
+        get { CaseID(idText) }
+        set { idText = newValue?.description ?? "" }
     }
 }
 
 /// A case's status and assignment before a change.
-public struct WatchPlace: Hashable, Sendable, CallMessage {
+public struct PreviousState: Hashable, Sendable, CallMessage {
     /// The previous status.
     public var status: CaseStatus?
-    /// The previous owner. Empty if there was none.
-    public var owner: String = ""
+    /// The previous assignee. Empty if there was none.
+    public var assignee: String = ""
     /// The previous queue.
     public var queue: String = ""
     /// The queue's team.
     public var team: String = ""
     /// True if the case needed the caller's help before the change.
-    public var needsYourHelp: Bool = false
+    public var alertsYou: Bool = false
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(5, self.needsYourHelp)
+        writer.plain(5, self.alertsYou)
         writer.plain(4, self.team)
         writer.plain(3, self.queue)
-        writer.plain(2, self.owner)
+        writer.plain(2, self.assignee)
         writer.optional(1, self.status)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.status = try reader.known(1)
-        self.owner = try reader.plain(2)
+        self.assignee = try reader.plain(2)
         self.queue = try reader.plain(3)
         self.team = try reader.plain(4)
-        self.needsYourHelp = try reader.plain(5)
+        self.alertsYou = try reader.plain(5)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "status", 2: "owner", 3: "queue", 4: "team", 5: "needs_your_help"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "status", 2: "assignee", 3: "queue", 4: "team", 5: "alerts_you"] }
 }
 
 /// Selects the data to read for one page of the agents' web UI.
@@ -2642,7 +2642,7 @@ public struct DeskRequest: Hashable, Sendable, CallMessage {
     /// cases waiting in the caller's queues.
     public var counts: [ListRequest] = []
     /// If true, the response lists the people in the directory.
-    public var principals: Bool = false
+    public var users: Bool = false
     /// The ID of the case to display, or empty for none. As with `Look`, colleagues see that the
     /// caller is viewing the case.
     package var caseIDText: String = ""
@@ -2670,7 +2670,7 @@ public struct DeskRequest: Hashable, Sendable, CallMessage {
         writer.plain(6, self.customersCases)
         writer.plain(5, self.entries)
         writer.plain(4, self.caseIDText)
-        writer.plain(3, self.principals)
+        writer.plain(3, self.users)
         writer.repeated(2, self.counts)
         writer.repeated(1, self.lists)
     }
@@ -2678,7 +2678,7 @@ public struct DeskRequest: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.lists = try reader.repeated(1)
         self.counts = try reader.repeated(2)
-        self.principals = try reader.plain(3)
+        self.users = try reader.plain(3)
         self.caseIDText = try reader.plain(4)
         self.entries = try reader.plain(5)
         self.customersCases = try reader.plain(6)
@@ -2688,7 +2688,7 @@ public struct DeskRequest: Hashable, Sendable, CallMessage {
         self.isUpdate = try reader.plain(212)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "lists", 2: "counts", 3: "principals", 4: "case_id", 5: "entries", 6: "customers_cases", 70: "per_queue", 210: "views", 211: "after_entry", 212: "is_update"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "lists", 2: "counts", 3: "users", 4: "case_id", 5: "entries", 6: "customers_cases", 70: "per_queue", 210: "views", 211: "after_entry", 212: "is_update"] }
 
     /// The ID of the case to display, or empty for none. As with `Look`, colleagues see that the
     /// caller is viewing the case.
@@ -2703,14 +2703,14 @@ public struct DeskRequest: Hashable, Sendable, CallMessage {
 public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var counts: [UInt64] = []
-        internal var waiting: [QueueCount] = []
+        internal var unassigned: [QueueCount] = []
         internal var opened: Case?
         internal var viewers: [String] = []
         internal var lists: [ListResponse] = []
-        internal var history: HistoryResponse = .init()
+        internal var history: ListEntriesResponse = .init()
         internal var customersCases: ListResponse = .init()
         internal var queues: ListQueuesResponse?
-        internal var principals: ListPrincipalsResponse = .init()
+        internal var users: ListUsersResponse = .init()
         internal var replies: ListSavedRepliesResponse = .init()
         internal var customer: Customer?
         internal var customersCaseCount: UInt64 = 0
@@ -2731,27 +2731,27 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
             writer.plain(131, self.customersCaseCount)
             writer.optional(130, self.customer)
             writer.unlessEmpty(10, self.replies)
-            writer.unlessEmpty(9, self.principals)
+            writer.unlessEmpty(9, self.users)
             writer.optional(8, self.queues)
             writer.unlessEmpty(7, self.customersCases)
             writer.unlessEmpty(6, self.history)
             writer.repeated(5, self.lists)
             writer.repeated(4, self.viewers)
             writer.optional(3, self.opened)
-            writer.repeated(2, self.waiting)
+            writer.repeated(2, self.unassigned)
             writer.repeated(1, self.counts)
         }
 
         internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
             self.counts = try reader.repeated(1)
-            self.waiting = try reader.repeated(2)
+            self.unassigned = try reader.repeated(2)
             self.opened = try reader.optional(3)
             self.viewers = try reader.repeated(4)
             self.lists = try reader.repeated(5)
-            if let value: HistoryResponse = try reader.optional(6) { self.history = value }
+            if let value: ListEntriesResponse = try reader.optional(6) { self.history = value }
             if let value: ListResponse = try reader.optional(7) { self.customersCases = value }
             self.queues = try reader.optional(8)
-            if let value: ListPrincipalsResponse = try reader.optional(9) { self.principals = value }
+            if let value: ListUsersResponse = try reader.optional(9) { self.users = value }
             if let value: ListSavedRepliesResponse = try reader.optional(10) { self.replies = value }
             self.customer = try reader.optional(130)
             self.customersCaseCount = try reader.plain(131)
@@ -2772,9 +2772,9 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
     }
     /// The number of waiting cases in each queue of the caller's teams, for at most 40 queues. A
     /// supervisor gets the queues of all teams.
-    public var waiting: [QueueCount] {
-        get { box.value.waiting }
-        _modify { Box.makeUnique(&box); yield &box.value.waiting }
+    public var unassigned: [QueueCount] {
+        get { box.value.unassigned }
+        _modify { Box.makeUnique(&box); yield &box.value.unassigned }
     }
     /// The case named in the request's `case_id`.
     public var opened: Case? {
@@ -2792,7 +2792,7 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.lists }
     }
     /// The first page of the requested entries.
-    public var history: HistoryResponse {
+    public var history: ListEntriesResponse {
         get { box.value.history }
         _modify { Box.makeUnique(&box); yield &box.value.history }
     }
@@ -2807,9 +2807,9 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.queues }
     }
     /// The first page of people, if requested.
-    public var principals: ListPrincipalsResponse {
-        get { box.value.principals }
-        _modify { Box.makeUnique(&box); yield &box.value.principals }
+    public var users: ListUsersResponse {
+        get { box.value.users }
+        _modify { Box.makeUnique(&box); yield &box.value.users }
     }
     /// The first page of saved replies. Set only if the request has a `case_id`.
     public var replies: ListSavedRepliesResponse {
@@ -2863,7 +2863,7 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "counts", 2: "waiting", 3: "opened", 4: "viewers", 5: "lists", 6: "history", 7: "customers_cases", 8: "queues", 9: "principals", 10: "replies", 130: "customer", 131: "customers_case_count", 350: "other_teams_case_count", 150: "fields", 180: "aids", 210: "views", 320: "has_targets"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "counts", 2: "unassigned", 3: "opened", 4: "viewers", 5: "lists", 6: "history", 7: "customers_cases", 8: "queues", 9: "users", 10: "replies", 130: "customer", 131: "customers_case_count", 350: "other_teams_case_count", 150: "fields", 180: "aids", 210: "views", 320: "has_targets"] }
 }
 
 /// The parts of the knowledge base and the AI agent that can help an agent to write.
@@ -2937,7 +2937,7 @@ public struct ForwardAction: Hashable, Sendable, CallMessage {
 }
 
 /// A file to attach.
-public struct UploadRequest: Hashable, Sendable, CallMessage {
+public struct UploadAttachmentRequest: Hashable, Sendable, CallMessage {
     /// The case that gets the file; empty for a case that is yet to be created.
     package var caseIDText: String = ""
     /// If the case does not exist yet, the idempotency key that `Create` will use. The key determines
@@ -2974,7 +2974,7 @@ public struct UploadRequest: Hashable, Sendable, CallMessage {
 }
 
 /// A stored file.
-public struct UploadResponse: Hashable, Sendable, CallMessage {
+public struct UploadAttachmentResponse: Hashable, Sendable, CallMessage {
     /// The token to pass in a command's `files` field to attach the file. Only the uploader can use
     /// it.
     public var token: String = ""
@@ -2993,7 +2993,7 @@ public struct UploadResponse: Hashable, Sendable, CallMessage {
 }
 
 /// A request for one chunk of a file.
-public struct GetFileRequest: Hashable, Sendable, CallMessage {
+public struct GetAttachmentRequest: Hashable, Sendable, CallMessage {
     /// The case's ID or number.
     package var caseIDText: String = ""
     /// The entry's number.
@@ -3029,9 +3029,9 @@ public struct GetFileRequest: Hashable, Sendable, CallMessage {
 }
 
 /// A chunk of a file.
-public struct GetFileResponse: Hashable, Sendable, CallMessage {
+public struct GetAttachmentResponse: Hashable, Sendable, CallMessage {
     /// The file's name, size and digest. The media type comes from the sender and is not verified.
-    public var file: Attachment?
+    public var attachment: Attachment?
     /// The chunk's bytes.
     public var content: [UInt8] = []
     /// True if another chunk follows.
@@ -3046,17 +3046,17 @@ public struct GetFileResponse: Hashable, Sendable, CallMessage {
         writer.plain(4, self.viewableType)
         writer.plain(3, self.more)
         writer.plain(2, self.content)
-        writer.optional(1, self.file)
+        writer.optional(1, self.attachment)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.file = try reader.optional(1)
+        self.attachment = try reader.optional(1)
         self.content = try reader.plain(2)
         self.more = try reader.plain(3)
         self.viewableType = try reader.plain(4)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "file", 2: "content", 3: "more", 4: "viewable_type"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "attachment", 2: "content", 3: "more", 4: "viewable_type"] }
 }
 
 /// The methods of `casecluster.v1.Cases`.
@@ -3072,19 +3072,19 @@ package enum CasesMethods {
     package static let desk = ProtocolMethod<DeskRequest, DeskResponse>(path: "/casecluster.v1.Cases/Desk")
     package static let report = ProtocolMethod<ReportRequest, CaseReport>(path: "/casecluster.v1.Cases/Report")
     package static let reportCases = ProtocolMethod<ReportCasesRequest, ReportCasesResponse>(path: "/casecluster.v1.Cases/ReportCases")
-    package static let history = ProtocolMethod<HistoryRequest, HistoryResponse>(path: "/casecluster.v1.Cases/History")
-    package static let look = ProtocolMethod<GetRequest, LookersResponse>(path: "/casecluster.v1.Cases/Look")
+    package static let listEntries = ProtocolMethod<ListEntriesRequest, ListEntriesResponse>(path: "/casecluster.v1.Cases/ListEntries")
+    package static let view = ProtocolMethod<GetRequest, Viewers>(path: "/casecluster.v1.Cases/View")
     package static let markSeen = ProtocolMethod<MarkSeenRequest, ChatResponse>(path: "/casecluster.v1.Cases/MarkSeen")
     package static let typing = ProtocolMethod<GetRequest, ChatResponse>(path: "/casecluster.v1.Cases/Typing")
     package static let mentionable = ProtocolMethod<MentionableRequest, MentionableResponse>(path: "/casecluster.v1.Cases/Mentionable")
     package static let readMention = ProtocolMethod<ReadMentionRequest, ReadMentionResponse>(path: "/casecluster.v1.Cases/ReadMention")
     package static let previewRedaction = ProtocolMethod<PreviewRedactionRequest, RedactionPreview>(path: "/casecluster.v1.Cases/PreviewRedaction")
-    package static let verify = ProtocolMethod<VerifyRequest, VerifyResponse>(path: "/casecluster.v1.Cases/Verify")
-    package static let getRaw = ProtocolMethod<GetRawRequest, GetRawResponse>(path: "/casecluster.v1.Cases/GetRaw")
-    package static let upload = ProtocolMethod<UploadRequest, UploadResponse>(path: "/casecluster.v1.Cases/Upload")
-    package static let getFile = ProtocolMethod<GetFileRequest, GetFileResponse>(path: "/casecluster.v1.Cases/GetFile")
-    package static let mails = ProtocolMethod<MailsRequest, MailsResponse>(path: "/casecluster.v1.Cases/Mails")
-    package static let retryMails = ProtocolMethod<RetryMailsRequest, RetryMailsResponse>(path: "/casecluster.v1.Cases/RetryMails")
+    package static let verifyAuditLog = ProtocolMethod<VerifyCaseAuditLogRequest, VerifyCaseAuditLogResponse>(path: "/casecluster.v1.Cases/VerifyAuditLog")
+    package static let getOriginalEmail = ProtocolMethod<GetOriginalEmailRequest, GetOriginalEmailResponse>(path: "/casecluster.v1.Cases/GetOriginalEmail")
+    package static let uploadAttachment = ProtocolMethod<UploadAttachmentRequest, UploadAttachmentResponse>(path: "/casecluster.v1.Cases/UploadAttachment")
+    package static let getAttachment = ProtocolMethod<GetAttachmentRequest, GetAttachmentResponse>(path: "/casecluster.v1.Cases/GetAttachment")
+    package static let listOutbox = ProtocolMethod<ListOutboxRequest, ListOutboxResponse>(path: "/casecluster.v1.Cases/ListOutbox")
+    package static let retryOutbox = ProtocolMethod<RetryOutboxRequest, RetryOutboxResponse>(path: "/casecluster.v1.Cases/RetryOutbox")
     package static let previewEmail = ProtocolMethod<PreviewEmailRequest, EmailPreview>(path: "/casecluster.v1.Cases/PreviewEmail")
     package static let watch = ProtocolMethod<WatchRequest, WatchEvent>(path: "/casecluster.v1.Cases/Watch")
 }

@@ -132,7 +132,7 @@ public struct StatusResponse: Hashable, Sendable, CallMessage, CustomReflectable
         internal var directoryVersion: UInt64 = 0
         internal var logBytes: UInt64 = 0
         internal var uptimeMs: UInt64 = 0
-        internal var clockStep: ClockJump?
+        internal var clockJump: ClockJump?
         internal var clusterVersion: UInt32 = 0
         internal var restoreStage: RestoreStage?
         internal var stage: String = ""
@@ -145,7 +145,7 @@ public struct StatusResponse: Hashable, Sendable, CallMessage, CustomReflectable
             writer.repeated(15, self.problems)
             writer.optional(14, self.restoreStage)
             writer.plain(13, self.clusterVersion)
-            writer.optional(12, self.clockStep)
+            writer.optional(12, self.clockJump)
             writer.plain(11, self.uptimeMs)
             writer.plain(10, self.logBytes)
             writer.plain(9, self.directoryVersion)
@@ -171,7 +171,7 @@ public struct StatusResponse: Hashable, Sendable, CallMessage, CustomReflectable
             self.directoryVersion = try reader.plain(9)
             self.logBytes = try reader.plain(10)
             self.uptimeMs = try reader.plain(11)
-            self.clockStep = try reader.optional(12)
+            self.clockJump = try reader.optional(12)
             self.clusterVersion = try reader.plain(13)
             self.restoreStage = try reader.known(14)
             self.problems = try reader.allKnown(15)
@@ -237,9 +237,9 @@ public struct StatusResponse: Hashable, Sendable, CallMessage, CustomReflectable
         _modify { Box.makeUnique(&box); yield &box.value.uptimeMs }
     }
     /// Set while an admin needs to confirm or reject a jump of this node's clock.
-    public var clockStep: ClockJump? {
-        get { box.value.clockStep }
-        _modify { Box.makeUnique(&box); yield &box.value.clockStep }
+    public var clockJump: ClockJump? {
+        get { box.value.clockJump }
+        _modify { Box.makeUnique(&box); yield &box.value.clockJump }
     }
     /// The version of formats and rules that the cluster follows.
     public var clusterVersion: UInt32 {
@@ -273,7 +273,7 @@ public struct StatusResponse: Hashable, Sendable, CallMessage, CustomReflectable
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "cluster_id", 2: "node_id", 3: "nodes", 4: "groups", 5: "coordinator", 6: "incarnation", 7: "version", 8: "shard_count", 9: "directory_version", 10: "log_bytes", 11: "uptime_ms", 12: "clock_step", 13: "cluster_version", 14: "restore_stage", 400: "stage", 15: "problems"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "cluster_id", 2: "node_id", 3: "nodes", 4: "groups", 5: "coordinator", 6: "incarnation", 7: "version", 8: "shard_count", 9: "directory_version", 10: "log_bytes", 11: "uptime_ms", 12: "clock_jump", 13: "cluster_version", 14: "restore_stage", 400: "stage", 15: "problems"] }
 }
 
 /// A forward jump of the clock in a single-node cluster: more than one day while the node was
@@ -309,9 +309,9 @@ public struct ClockJump: Hashable, Sendable, CallMessage {
 }
 
 /// An admin's decision about a clock jump.
-public struct JudgeClockRequest: Hashable, Sendable, CallMessage {
+public struct ConfirmClockRequest: Hashable, Sendable, CallMessage {
     /// True to confirm that the machine's clock is correct, false to reject the jump.
-    public var right: Bool = false
+    public var confirm: Bool = false
     /// The value of `ClockStep.ahead_ms` that the admin saw. It prevents the decision from applying to
     /// a different clock jump. Required.
     public var aheadMs: Int64 = 0
@@ -320,19 +320,19 @@ public struct JudgeClockRequest: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(2, self.aheadMs)
-        writer.plain(1, self.right)
+        writer.plain(1, self.confirm)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.right = try reader.plain(1)
+        self.confirm = try reader.plain(1)
         self.aheadMs = try reader.plain(2)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "right", 2: "ahead_ms"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "confirm", 2: "ahead_ms"] }
 }
 
 /// The result of a decision about a clock jump.
-public struct JudgeClockResponse: Hashable, Sendable, CallMessage {
+public struct ConfirmClockResponse: Hashable, Sendable, CallMessage {
     /// The cluster time after the decision.
     package var timeMs: Int64 = 0
 
@@ -367,7 +367,7 @@ public struct Setting: Hashable, Sendable, CallMessage {
     /// The setting's value, for example 7d.
     public var value: String = ""
     /// The default value.
-    public var defaultValue: String = ""
+    public var `default`: String = ""
     /// A description of the setting's effect.
     public var description: String = ""
 
@@ -375,7 +375,7 @@ public struct Setting: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(4, self.description)
-        writer.plain(3, self.defaultValue)
+        writer.plain(3, self.default)
         writer.plain(2, self.value)
         writer.plain(1, self.name)
     }
@@ -383,11 +383,11 @@ public struct Setting: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.name = try reader.plain(1)
         self.value = try reader.plain(2)
-        self.defaultValue = try reader.plain(3)
+        self.default = try reader.plain(3)
         self.description = try reader.plain(4)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "value", 3: "default_value", 4: "description"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "value", 3: "default", 4: "description"] }
 }
 
 /// All settings.
@@ -698,7 +698,7 @@ public struct DecommissionResponse: Hashable, Sendable, CallMessage {
 }
 
 /// A request to list nightly runs.
-public struct NightsRequest: Hashable, Sendable, CallMessage {
+public struct ListArchiveRunsRequest: Hashable, Sendable, CallMessage {
     /// The most runs on the page, from 1 to 100. The default is 10.
     public var pageSize: UInt32 = 0
     /// The `next_page_token` of the previous page.
@@ -720,7 +720,7 @@ public struct NightsRequest: Hashable, Sendable, CallMessage {
 }
 
 /// One nightly archiving run.
-public struct Night: Hashable, Sendable, CallMessage {
+public struct ArchiveRun: Hashable, Sendable, CallMessage {
     /// The run's number, starting at 1.
     public var number: UInt64 = 0
     /// Cases closed before this time are archived.
@@ -755,9 +755,9 @@ public struct Night: Hashable, Sendable, CallMessage {
 }
 
 /// A list of nightly runs.
-public struct NightsResponse: Hashable, Sendable, CallMessage {
+public struct ListArchiveRunsResponse: Hashable, Sendable, CallMessage {
     /// The runs, newest first.
-    public var nights: [Night] = []
+    public var runs: [ArchiveRun] = []
     /// The `page_token` of the next page. Null on the last page.
     public var nextPageToken: String = ""
 
@@ -765,15 +765,15 @@ public struct NightsResponse: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(2, self.nextPageToken)
-        writer.repeated(1, self.nights)
+        writer.repeated(1, self.runs)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.nights = try reader.repeated(1)
+        self.runs = try reader.repeated(1)
         self.nextPageToken = try reader.plain(2)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "nights", 2: "next_page_token"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "runs", 2: "next_page_token"] }
 }
 
 /// A request for a node's metrics. It has no options yet.
@@ -869,7 +869,7 @@ public struct LoadResponse: Hashable, Sendable, CallMessage {
     /// Milliseconds since the node started.
     public var uptimeMs: UInt64 = 0
     /// The reasons why the node should not receive calls. Empty if it is ready.
-    public var objections: [String] = []
+    public var notReadyReasons: [String] = []
     /// The number of completed client calls.
     public var calls: UInt64 = 0
     /// The number of client calls in flight.
@@ -916,7 +916,7 @@ public struct LoadResponse: Hashable, Sendable, CallMessage {
         writer.plain(7, self.connections)
         writer.plain(6, self.callsOpen)
         writer.plain(5, self.calls)
-        writer.repeated(4, self.objections)
+        writer.repeated(4, self.notReadyReasons)
         writer.plain(3, self.uptimeMs)
         writer.plain(2, self.clockNs)
         writer.plain(1, self.nodeID)
@@ -926,7 +926,7 @@ public struct LoadResponse: Hashable, Sendable, CallMessage {
         self.nodeID = try reader.plain(1)
         self.clockNs = try reader.plain(2)
         self.uptimeMs = try reader.plain(3)
-        self.objections = try reader.repeated(4)
+        self.notReadyReasons = try reader.repeated(4)
         self.calls = try reader.plain(5)
         self.callsOpen = try reader.plain(6)
         self.connections = try reader.plain(7)
@@ -943,7 +943,7 @@ public struct LoadResponse: Hashable, Sendable, CallMessage {
         self.groups = try reader.repeated(18)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node_id", 2: "clock_ns", 3: "uptime_ms", 4: "objections", 5: "calls", 6: "calls_open", 7: "connections", 8: "commands", 9: "commits", 10: "commit_ns", 11: "syncs", 12: "sync_ns", 13: "log_bytes", 14: "disk_free_bytes", 15: "disk_size_bytes", 16: "resident_bytes", 17: "processor_ms", 18: "groups"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node_id", 2: "clock_ns", 3: "uptime_ms", 4: "not_ready_reasons", 5: "calls", 6: "calls_open", 7: "connections", 8: "commands", 9: "commits", 10: "commit_ns", 11: "syncs", 12: "sync_ns", 13: "log_bytes", 14: "disk_free_bytes", 15: "disk_size_bytes", 16: "resident_bytes", 17: "processor_ms", 18: "groups"] }
 }
 
 /// Raises the cluster's version.
@@ -985,13 +985,13 @@ package enum ClusterMethods {
     package static let getSettings = ProtocolMethod<GetSettingsRequest, GetSettingsResponse>(path: "/casecluster.v1.Cluster/GetSettings")
     package static let setSetting = ProtocolMethod<SetSettingRequest, SetSettingResponse>(path: "/casecluster.v1.Cluster/SetSetting")
     package static let setSettings = ProtocolMethod<SetSettingsRequest, GetSettingsResponse>(path: "/casecluster.v1.Cluster/SetSettings")
-    package static let nights = ProtocolMethod<NightsRequest, NightsResponse>(path: "/casecluster.v1.Cluster/Nights")
+    package static let listArchiveRuns = ProtocolMethod<ListArchiveRunsRequest, ListArchiveRunsResponse>(path: "/casecluster.v1.Cluster/ListArchiveRuns")
     package static let checksums = ProtocolMethod<ChecksumsRequest, ChecksumsResponse>(path: "/casecluster.v1.Cluster/Checksums")
     package static let verifyReplicas = ProtocolMethod<VerifyReplicasRequest, VerifyReplicasResponse>(path: "/casecluster.v1.Cluster/VerifyReplicas")
     package static let drainNode = ProtocolMethod<DrainNodeRequest, DrainNodeResponse>(path: "/casecluster.v1.Cluster/DrainNode")
     package static let decommissionNode = ProtocolMethod<DecommissionRequest, DecommissionResponse>(path: "/casecluster.v1.Cluster/DecommissionNode")
     package static let readmitNode = ProtocolMethod<ReadmitRequest, DecommissionResponse>(path: "/casecluster.v1.Cluster/ReadmitNode")
     package static let load = ProtocolMethod<LoadRequest, LoadResponse>(path: "/casecluster.v1.Cluster/Load")
-    package static let judgeClock = ProtocolMethod<JudgeClockRequest, JudgeClockResponse>(path: "/casecluster.v1.Cluster/JudgeClock")
+    package static let confirmClock = ProtocolMethod<ConfirmClockRequest, ConfirmClockResponse>(path: "/casecluster.v1.Cluster/ConfirmClock")
     package static let upgrade = ProtocolMethod<UpgradeRequest, UpgradeResponse>(path: "/casecluster.v1.Cluster/Upgrade")
 }

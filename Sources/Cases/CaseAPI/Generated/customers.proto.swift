@@ -11,7 +11,7 @@ public struct Customer: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var company: String = ""
         internal var language: String = ""
         internal var identities: [String] = []
-        internal var addresses: [String] = []
+        internal var emails: [String] = []
         internal var phones: [String] = []
         internal var notes: [CustomerNote] = []
         internal var merges: [CustomerMerge] = []
@@ -40,7 +40,7 @@ public struct Customer: Hashable, Sendable, CallMessage, CustomReflectable {
             writer.repeated(10, self.merges)
             writer.repeated(9, self.notes)
             writer.repeated(8, self.phones)
-            writer.repeated(7, self.addresses)
+            writer.repeated(7, self.emails)
             writer.repeated(6, self.identities)
             writer.plain(5, self.language)
             writer.plain(4, self.company)
@@ -56,7 +56,7 @@ public struct Customer: Hashable, Sendable, CallMessage, CustomReflectable {
             self.company = try reader.plain(4)
             self.language = try reader.plain(5)
             self.identities = try reader.repeated(6)
-            self.addresses = try reader.repeated(7)
+            self.emails = try reader.repeated(7)
             self.phones = try reader.repeated(8)
             self.notes = try reader.repeated(9)
             self.merges = try reader.repeated(10)
@@ -100,15 +100,15 @@ public struct Customer: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.language }
         _modify { Box.makeUnique(&box); yield &box.value.language }
     }
-    /// At most 16 identities, spelled as in `Requester.principal`, in the order of their addition.
+    /// At most 16 identities, spelled as in `Requester.user`, in the order of their addition.
     public var identities: [String] {
         get { box.value.identities }
         _modify { Box.makeUnique(&box); yield &box.value.identities }
     }
     /// The email addresses among the identities.
-    public var addresses: [String] {
-        get { box.value.addresses }
-        _modify { Box.makeUnique(&box); yield &box.value.addresses }
+    public var emails: [String] {
+        get { box.value.emails }
+        _modify { Box.makeUnique(&box); yield &box.value.emails }
     }
     /// The phone numbers among the identities, in E.164 format.
     public var phones: [String] {
@@ -185,7 +185,7 @@ public struct Customer: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "name", 4: "company", 5: "language", 6: "identities", 7: "addresses", 8: "phones", 9: "notes", 10: "merges", 11: "crm_link", 320: "profile_name", 350: "history", 440: "external_id", 441: "created_at", 442: "updated_at", 443: "case_count", 444: "last_contact_at", 445: "is_unverified"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "name", 4: "company", 5: "language", 6: "identities", 7: "emails", 8: "phones", 9: "notes", 10: "merges", 11: "crm_link", 320: "profile_name", 350: "history", 440: "external_id", 441: "created_at", 442: "updated_at", 443: "case_count", 444: "last_contact_at", 445: "is_unverified"] }
 }
 
 /// A change of a profile.
@@ -199,18 +199,18 @@ public struct CustomerEvent: Hashable, Sendable, CallMessage {
     /// The new value, the added identity, the added note's number, or an identity that a merge added.
     public var to: String = ""
     /// The directory name of the person who made the change.
-    public var by: String = ""
+    public var author: String = ""
     /// That person's display name.
-    public var byName: String = ""
+    public var authorName: String = ""
     /// The time of the change.
-    package var atMs: Int64 = 0
+    package var createdAtMs: Int64 = 0
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(6, self.atMs)
-        writer.plain(5, self.byName)
-        writer.plain(4, self.by)
+        writer.plain(6, self.createdAtMs)
+        writer.plain(5, self.authorName)
+        writer.plain(4, self.author)
         writer.plain(3, self.to)
         writer.plain(2, self.from)
         writer.plain(1, self.field)
@@ -220,12 +220,12 @@ public struct CustomerEvent: Hashable, Sendable, CallMessage {
         self.field = try reader.plain(1)
         self.from = try reader.plain(2)
         self.to = try reader.plain(3)
-        self.by = try reader.plain(4)
-        self.byName = try reader.plain(5)
-        self.atMs = try reader.plain(6)
+        self.author = try reader.plain(4)
+        self.authorName = try reader.plain(5)
+        self.createdAtMs = try reader.plain(6)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "field", 2: "from", 3: "to", 4: "by", 5: "by_name", 6: "at"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "field", 2: "from", 3: "to", 4: "author", 5: "author_name", 6: "created_at"] }
 }
 
 /// A note about a customer. Only staff can read it.
@@ -235,18 +235,18 @@ public struct CustomerNote: Hashable, Sendable, CallMessage {
     /// The text.
     public var text: String = ""
     /// The author's name in the directory.
-    public var by: String = ""
+    public var author: String = ""
     /// The author's display name.
-    public var byName: String = ""
+    public var authorName: String = ""
     /// The time at which the note was written.
-    package var atMs: Int64 = 0
+    package var createdAtMs: Int64 = 0
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(5, self.atMs)
-        writer.plain(4, self.byName)
-        writer.plain(3, self.by)
+        writer.plain(5, self.createdAtMs)
+        writer.plain(4, self.authorName)
+        writer.plain(3, self.author)
         writer.plain(2, self.text)
         writer.plain(1, self.number)
     }
@@ -254,12 +254,12 @@ public struct CustomerNote: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.number = try reader.plain(1)
         self.text = try reader.plain(2)
-        self.by = try reader.plain(3)
-        self.byName = try reader.plain(4)
-        self.atMs = try reader.plain(5)
+        self.author = try reader.plain(3)
+        self.authorName = try reader.plain(4)
+        self.createdAtMs = try reader.plain(5)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "text", 3: "by", 4: "by_name", 5: "at"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "text", 3: "author", 4: "author_name", 5: "created_at"] }
 }
 
 /// The record of another customer who was merged into a profile.
@@ -271,18 +271,18 @@ public struct CustomerMerge: Hashable, Sendable, CallMessage {
     /// The identities that the merge added, and that undoing it removes.
     public var identities: [String] = []
     /// The directory name of the person who merged.
-    public var by: String = ""
+    public var author: String = ""
     /// That person's display name.
-    public var byName: String = ""
+    public var authorName: String = ""
     /// The time of the merge.
-    package var atMs: Int64 = 0
+    package var createdAtMs: Int64 = 0
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(6, self.atMs)
-        writer.plain(5, self.byName)
-        writer.plain(4, self.by)
+        writer.plain(6, self.createdAtMs)
+        writer.plain(5, self.authorName)
+        writer.plain(4, self.author)
         writer.repeated(3, self.identities)
         writer.plain(2, self.name)
         writer.plain(1, self.number)
@@ -292,12 +292,12 @@ public struct CustomerMerge: Hashable, Sendable, CallMessage {
         self.number = try reader.plain(1)
         self.name = try reader.plain(2)
         self.identities = try reader.repeated(3)
-        self.by = try reader.plain(4)
-        self.byName = try reader.plain(5)
-        self.atMs = try reader.plain(6)
+        self.author = try reader.plain(4)
+        self.authorName = try reader.plain(5)
+        self.createdAtMs = try reader.plain(6)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "name", 3: "identities", 4: "by", 5: "by_name", 6: "at"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "name", 3: "identities", 4: "author", 5: "author_name", 6: "created_at"] }
 }
 
 /// Selects a customer and a page of their cases.
@@ -371,9 +371,9 @@ public struct CustomerResponse: Hashable, Sendable, CallMessage {
 }
 
 /// A search for customers.
-public struct FindCustomersRequest: Hashable, Sendable, CallMessage {
+public struct SearchCustomersRequest: Hashable, Sendable, CallMessage {
     /// The text that was typed, at most 256 bytes. Letter case and accents are ignored.
-    public var words: String = ""
+    public var query: String = ""
     /// The most customers on the page, from 1 to 50. The default is 10.
     public var pageSize: UInt32 = 0
     /// The `next_page_token` of the previous page.
@@ -388,21 +388,21 @@ public struct FindCustomersRequest: Hashable, Sendable, CallMessage {
         writer.plain(4, self.pageToken)
         writer.plain(3, self.profilesOnly)
         writer.plain(2, self.pageSize)
-        writer.plain(1, self.words)
+        writer.plain(1, self.query)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.words = try reader.plain(1)
+        self.query = try reader.plain(1)
         self.pageSize = try reader.plain(2)
         self.profilesOnly = try reader.plain(3)
         self.pageToken = try reader.plain(4)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "words", 2: "page_size", 4: "page_token", 3: "profiles_only"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "query", 2: "page_size", 4: "page_token", 3: "profiles_only"] }
 }
 
 /// The result of a search for customers.
-public struct FindCustomersResponse: Hashable, Sendable, CallMessage {
+public struct SearchCustomersResponse: Hashable, Sendable, CallMessage {
     /// The customers, those with a profile first. All pages together have at most 200.
     public var customers: [Customer] = []
     /// The `page_token` of the next page. Null on the last page.
@@ -427,7 +427,7 @@ public struct FindCustomersResponse: Hashable, Sendable, CallMessage {
 public struct ListCustomersRequest: Hashable, Sendable, CallMessage {
     /// If set, lists only the customers that match as in `Find`, unverified ones too. A search has one
     /// page.
-    public var words: String = ""
+    public var query: String = ""
     /// The number of customers, from 1 to 100. The default is 50.
     public var pageSize: UInt32 = 0
     /// The token from the previous page.
@@ -442,17 +442,17 @@ public struct ListCustomersRequest: Hashable, Sendable, CallMessage {
         writer.plain(440, self.updatedSinceMs)
         writer.plain(3, self.pageToken)
         writer.plain(2, self.pageSize)
-        writer.plain(1, self.words)
+        writer.plain(1, self.query)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.words = try reader.plain(1)
+        self.query = try reader.plain(1)
         self.pageSize = try reader.plain(2)
         self.pageToken = try reader.plain(3)
         self.updatedSinceMs = try reader.plain(440)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "words", 2: "page_size", 3: "page_token", 440: "updated_since"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "query", 2: "page_size", 3: "page_token", 440: "updated_since"] }
 }
 
 /// A page of customers. A customer whose new case arrives between two calls moves to the first page.
@@ -480,7 +480,7 @@ public struct ListCustomersResponse: Hashable, Sendable, CallMessage {
 }
 
 /// Changes to a profile. They take effect together or not at all. Absent fields stay unchanged.
-public struct ChangeCustomerRequest: Hashable, Sendable, CallMessage {
+public struct UpdateCustomerRequest: Hashable, Sendable, CallMessage {
     /// The idempotency key, as in `ExecuteRequest`.
     public var idempotencyKey: String = ""
     /// The customer. Required.
@@ -674,10 +674,10 @@ public struct CustomerExport: Hashable, Sendable, CallMessage {
 /// A case in a customer's export.
 public struct ExportedCase: Hashable, Sendable, CallMessage {
     /// The case, as `Cases/Get` gives it, but without the message of a scheduled reply.
-    public var record: Case = .init()
+    public var `case`: Case = .init()
     /// The case's entries, with their quoted text. A reply that is only scheduled is left out, and so are
     /// the email addresses of agents.
-    public var entries: [CaseEntry] = []
+    public var entries: [Entry] = []
     /// The contents of the entries' attachments, except redacted ones. They follow the last entry.
     public var attachments: [ExportedAttachment] = []
 
@@ -686,16 +686,16 @@ public struct ExportedCase: Hashable, Sendable, CallMessage {
     public func writeFields(to writer: inout ProtoWriter) {
         writer.repeated(3, self.attachments)
         writer.repeated(2, self.entries)
-        writer.unlessEmpty(1, self.record)
+        writer.unlessEmpty(1, self.case)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        if let value: Case = try reader.optional(1) { self.record = value }
+        if let value: Case = try reader.optional(1) { self.case = value }
         self.entries = try reader.repeated(2)
         self.attachments = try reader.repeated(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "record", 2: "entries", 3: "attachments"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case", 2: "entries", 3: "attachments"] }
 }
 
 /// The contents of an attachment, or a part of them. A page has parts of at most 1 MiB, in their order.
@@ -804,9 +804,9 @@ public struct CustomerErasure: Hashable, Sendable, CallMessage {
 /// The methods of `casecluster.v1.Customers`.
 package enum CustomersMethods {
     package static let get = ProtocolMethod<GetCustomerRequest, CustomerResponse>(path: "/casecluster.v1.Customers/Get")
-    package static let find = ProtocolMethod<FindCustomersRequest, FindCustomersResponse>(path: "/casecluster.v1.Customers/Find")
+    package static let search = ProtocolMethod<SearchCustomersRequest, SearchCustomersResponse>(path: "/casecluster.v1.Customers/Search")
     package static let list = ProtocolMethod<ListCustomersRequest, ListCustomersResponse>(path: "/casecluster.v1.Customers/List")
-    package static let change = ProtocolMethod<ChangeCustomerRequest, CustomerReceipt>(path: "/casecluster.v1.Customers/Change")
+    package static let update = ProtocolMethod<UpdateCustomerRequest, CustomerReceipt>(path: "/casecluster.v1.Customers/Update")
     package static let merge = ProtocolMethod<MergeCustomersRequest, CustomerReceipt>(path: "/casecluster.v1.Customers/Merge")
     package static let undoMerge = ProtocolMethod<UndoCustomerMergeRequest, CustomerReceipt>(path: "/casecluster.v1.Customers/UndoMerge")
     package static let export = ProtocolMethod<ExportCustomerRequest, CustomerExport>(path: "/casecluster.v1.Customers/Export")

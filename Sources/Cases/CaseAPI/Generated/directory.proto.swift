@@ -13,7 +13,7 @@ public enum Presence: UInt8, ProtoEnumeration {
     /// The person is present but accepts no new cases.
     case away = 2
     /// The person is absent, so colleagues may take over their cases. Setting this value also turns
-    /// takes_cases off. The person then stays offline until their next activity.
+    /// available off. The person then stays offline until their next activity.
     case offline = 3
 
     public var label: String {
@@ -49,15 +49,15 @@ public enum FieldKind: UInt8, ProtoEnumeration {
 }
 
 /// The reason why waiting cases cannot be assigned.
-public enum Obstacle: UInt8, ProtoEnumeration {
+public enum UnassignedReason: UInt8, ProtoEnumeration {
     public typealias RawValue = UInt8
 
     /// The team has no agents, or the help desk has no supervisor.
-    case nobody = 1
+    case noAgents = 1
     /// No agent has the skills that the queue requires.
     case skills = 2
     /// No qualified agent is present and accepting cases.
-    case absent = 3
+    case unavailable = 3
     /// All available agents have reached their case limit.
     case full = 4
     /// Every agent who could take the cases is already being offered a call or chat.
@@ -74,9 +74,9 @@ public enum Obstacle: UInt8, ProtoEnumeration {
 
     public var label: String {
         switch self {
-        case .nobody: "nobody"
+        case .noAgents: "no-agents"
         case .skills: "skills"
-        case .absent: "absent"
+        case .unavailable: "unavailable"
         case .full: "full"
         case .offers: "offers"
         case .declined: "declined"
@@ -88,23 +88,23 @@ public enum Obstacle: UInt8, ProtoEnumeration {
 }
 
 /// The reason why a sign-in link was not emailed.
-public enum EmailObstacle: UInt8, ProtoEnumeration {
+public enum NotSentReason: UInt8, ProtoEnumeration {
     public typealias RawValue = UInt8
 
     /// The person has no email address.
-    case noAddress = 1
+    case noEmail = 1
     /// Neither a mailbox nor a relay is set up.
     case noMailbox = 2
-    /// The setting `desk-address` is empty, so the link would have no host.
-    case noDeskAddress = 3
+    /// The setting `public-url` is empty, so the link would have no host.
+    case noPublicURL = 3
     /// The mail server could not be reached, or refused the email.
     case sendingFailed = 4
 
     public var label: String {
         switch self {
-        case .noAddress: "no-address"
+        case .noEmail: "no-email"
         case .noMailbox: "no-mailbox"
-        case .noDeskAddress: "no-desk-address"
+        case .noPublicURL: "no-public-url"
         case .sendingFailed: "sending-failed"
         }
     }
@@ -134,25 +134,25 @@ public enum TokenKind: UInt8, ProtoEnumeration {
 }
 
 /// A person or program that can perform actions.
-public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
+public struct User: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var name: String = ""
         internal var role: Role?
         internal var displayName: String = ""
         internal var teams: [String] = []
         internal var queues: [String] = []
-        internal var addresses: [String] = []
+        internal var emails: [String] = []
         internal var phones: [String] = []
         internal var presence: Presence?
         internal var onlyCase: String = ""
-        internal var maximum: UInt32 = 0
+        internal var caseLimit: UInt32 = 0
         internal var skills: [String] = []
-        internal var centre: String = ""
+        internal var company: String = ""
         internal var brand: Brand?
         internal var draftKey: [UInt8] = []
-        internal var takesCases: Bool = false
-        internal var switchedBy: String = ""
-        internal var switchedAtMs: Int64 = 0
+        internal var available: Bool = false
+        internal var availabilitySetBy: String = ""
+        internal var availabilitySetAtMs: Int64 = 0
         internal var restoreStage: RestoreStage?
         internal var problems: [Problem] = []
         internal var admin: Bool = false
@@ -176,17 +176,17 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
             writer.plain(50, self.admin)
             writer.repeated(30, self.problems)
             writer.optional(24, self.restoreStage)
-            writer.plain(23, self.switchedAtMs)
-            writer.plain(22, self.switchedBy)
-            writer.plain(21, self.takesCases)
+            writer.plain(23, self.availabilitySetAtMs)
+            writer.plain(22, self.availabilitySetBy)
+            writer.plain(21, self.available)
             writer.plain(20, self.draftKey)
-            writer.plain(12, self.centre)
+            writer.plain(12, self.company)
             writer.repeated(11, self.skills)
-            writer.plain(10, self.maximum)
+            writer.plain(10, self.caseLimit)
             writer.plain(9, self.onlyCase)
             writer.optional(8, self.presence)
             writer.repeated(7, self.phones)
-            writer.repeated(6, self.addresses)
+            writer.repeated(6, self.emails)
             writer.repeated(5, self.queues)
             writer.repeated(4, self.teams)
             writer.plain(3, self.displayName)
@@ -200,17 +200,17 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
             self.displayName = try reader.plain(3)
             self.teams = try reader.repeated(4)
             self.queues = try reader.repeated(5)
-            self.addresses = try reader.repeated(6)
+            self.emails = try reader.repeated(6)
             self.phones = try reader.repeated(7)
             self.presence = try reader.known(8)
             self.onlyCase = try reader.plain(9)
-            self.maximum = try reader.plain(10)
+            self.caseLimit = try reader.plain(10)
             self.skills = try reader.repeated(11)
-            self.centre = try reader.plain(12)
+            self.company = try reader.plain(12)
             self.draftKey = try reader.plain(20)
-            self.takesCases = try reader.plain(21)
-            self.switchedBy = try reader.plain(22)
-            self.switchedAtMs = try reader.plain(23)
+            self.available = try reader.plain(21)
+            self.availabilitySetBy = try reader.plain(22)
+            self.availabilitySetAtMs = try reader.plain(23)
             self.restoreStage = try reader.known(24)
             self.problems = try reader.allKnown(30)
             self.admin = try reader.plain(50)
@@ -231,7 +231,7 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.name }
         _modify { Box.makeUnique(&box); yield &box.value.name }
     }
-    /// The principal's role: any but `system`.
+    /// The user's role: any but `system`.
     public var role: Role? {
         get { box.value.role }
         _modify { Box.makeUnique(&box); yield &box.value.role }
@@ -252,9 +252,9 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.queues }
     }
     /// A requester's verified mail addresses.
-    public var addresses: [String] {
-        get { box.value.addresses }
-        _modify { Box.makeUnique(&box); yield &box.value.addresses }
+    public var emails: [String] {
+        get { box.value.emails }
+        _modify { Box.makeUnique(&box); yield &box.value.emails }
     }
     /// A requester's verified numbers, E.164. For an agent, supervisor or AI agent: the numbers,
     /// extensions or SIP names at which they answer calls, at most 8.
@@ -262,7 +262,7 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.phones }
         _modify { Box.makeUnique(&box); yield &box.value.phones }
     }
-    /// Whether the principal is present and accepts new cases. May be a few seconds stale. Output
+    /// Whether the user is present and accepts new cases. May be a few seconds stale. Output
     /// only.
     public var presence: Presence? {
         get { box.value.presence }
@@ -274,21 +274,21 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.onlyCase }
         _modify { Box.makeUnique(&box); yield &box.value.onlyCase }
     }
-    /// The maximum number of assigned and open cases that the principal may own, from 1 to 1,000. 0
+    /// The maximum number of assigned and open cases that the user may own, from 1 to 1,000. 0
     /// selects the default of 20.
-    public var maximum: UInt32 {
-        get { box.value.maximum }
-        _modify { Box.makeUnique(&box); yield &box.value.maximum }
+    public var caseLimit: UInt32 {
+        get { box.value.caseLimit }
+        _modify { Box.makeUnique(&box); yield &box.value.caseLimit }
     }
-    /// The principal's skills, which queues can require. At most 32.
+    /// The user's skills, which queues can require. At most 32.
     public var skills: [String] {
         get { box.value.skills }
         _modify { Box.makeUnique(&box); yield &box.value.skills }
     }
     /// The help desk's name as shown to customers. Only the `Me` call sets this field.
-    public var centre: String {
-        get { box.value.centre }
-        _modify { Box.makeUnique(&box); yield &box.value.centre }
+    public var company: String {
+        get { box.value.company }
+        _modify { Box.makeUnique(&box); yield &box.value.company }
     }
     /// The company's color, logo and website. Only the `Me` call sets this field, and only for a
     /// requester.
@@ -302,20 +302,20 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.draftKey }
         _modify { Box.makeUnique(&box); yield &box.value.draftKey }
     }
-    /// True if the principal accepts new cases while present. Output only; change it with SetPresence.
-    public var takesCases: Bool {
-        get { box.value.takesCases }
-        _modify { Box.makeUnique(&box); yield &box.value.takesCases }
+    /// True if the user accepts new cases while present. Output only; change it with SetPresence.
+    public var available: Bool {
+        get { box.value.available }
+        _modify { Box.makeUnique(&box); yield &box.value.available }
     }
-    /// The person who last changed takes_cases. Output only.
-    public var switchedBy: String {
-        get { box.value.switchedBy }
-        _modify { Box.makeUnique(&box); yield &box.value.switchedBy }
+    /// The person who last changed available. Output only.
+    public var availabilitySetBy: String {
+        get { box.value.availabilitySetBy }
+        _modify { Box.makeUnique(&box); yield &box.value.availabilitySetBy }
     }
-    /// The time at which takes_cases last changed, or 0 if never. Output only.
-    package var switchedAtMs: Int64 {
-        get { box.value.switchedAtMs }
-        _modify { Box.makeUnique(&box); yield &box.value.switchedAtMs }
+    /// The time at which available last changed, or 0 if never. Output only.
+    package var availabilitySetAtMs: Int64 {
+        get { box.value.availabilitySetAtMs }
+        _modify { Box.makeUnique(&box); yield &box.value.availabilitySetAtMs }
     }
     /// Set while the cluster has been restored from a backup but not yet opened for normal use. Only
     /// the `Me` call sets this field.
@@ -383,7 +383,7 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "role", 3: "display_name", 4: "teams", 5: "queues", 6: "addresses", 7: "phones", 8: "presence", 9: "only_case", 10: "maximum", 11: "skills", 12: "centre", 232: "brand", 20: "draft_key", 21: "takes_cases", 22: "switched_by", 23: "switched_at", 24: "restore_stage", 30: "problems", 50: "admin", 51: "email", 52: "session_renewed_until", 80: "setup", 240: "email_notifications", 241: "language", 226: "signature"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "role", 3: "display_name", 4: "teams", 5: "queues", 6: "emails", 7: "phones", 8: "presence", 9: "only_case", 10: "case_limit", 11: "skills", 12: "company", 232: "brand", 20: "draft_key", 21: "available", 22: "availability_set_by", 23: "availability_set_at", 24: "restore_stage", 30: "problems", 50: "admin", 51: "email", 52: "session_renewed_until", 80: "setup", 240: "email_notifications", 241: "language", 226: "signature"] }
 }
 
 /// No options yet.
@@ -397,18 +397,18 @@ public struct MeRequest: Hashable, Sendable, CallMessage {
     }
 }
 
-/// Adds or replaces a principal.
-public struct PutPrincipalRequest: Hashable, Sendable, CallMessage {
+/// Adds or replaces a user.
+public struct PutUserRequest: Hashable, Sendable, CallMessage {
     /// Makes retries safe. See CreateRequest.idempotency_key.
     public var idempotencyKey: String = ""
-    /// The complete principal.
-    public var principal: Principal = .init()
+    /// The complete user.
+    public var user: User = .init()
     /// If true, the call fails with the kind `exists` if the name is taken.
     public var createOnly: Bool = false
     /// The `directory_version` of the list that you read. If the directory has changed since, the call
     /// fails with the kind `directory-changed`. Leave it out to skip the check.
     public var directoryVersion: UInt64 = 0
-    /// The principal's present name. It must exist, and can't get another name, because cases refer to
+    /// The user's present name. It must exist, and can't get another name, because cases refer to
     /// it. Change `display_name` instead.
     public var renameFrom: String = ""
 
@@ -418,23 +418,23 @@ public struct PutPrincipalRequest: Hashable, Sendable, CallMessage {
         writer.plain(5, self.renameFrom)
         writer.plain(4, self.directoryVersion)
         writer.plain(3, self.createOnly)
-        writer.unlessEmpty(2, self.principal)
+        writer.unlessEmpty(2, self.user)
         writer.plain(1, self.idempotencyKey)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.idempotencyKey = try reader.plain(1)
-        if let value: Principal = try reader.optional(2) { self.principal = value }
+        if let value: User = try reader.optional(2) { self.user = value }
         self.createOnly = try reader.plain(3)
         self.directoryVersion = try reader.plain(4)
         self.renameFrom = try reader.plain(5)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "principal", 3: "create_only", 4: "directory_version", 5: "rename_from"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "user", 3: "create_only", 4: "directory_version", 5: "rename_from"] }
 }
 
 /// Reports that the caller is active.
-public struct HereRequest: Hashable, Sendable, CallMessage {
+public struct HeartbeatRequest: Hashable, Sendable, CallMessage {
     /// The case on which the caller is typing, or empty. For the next 10 minutes, the case is not
     /// taken from the caller for being absent, even if they close the web UI.
     package var caseIDText: String = ""
@@ -460,7 +460,7 @@ public struct HereRequest: Hashable, Sendable, CallMessage {
 }
 
 /// Acknowledges the report.
-public struct HereResponse: Hashable, Sendable, CallMessage {
+public struct HeartbeatResponse: Hashable, Sendable, CallMessage {
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
@@ -470,11 +470,11 @@ public struct HereResponse: Hashable, Sendable, CallMessage {
     }
 }
 
-/// A request to set a principal's presence.
+/// A request to set a user's presence.
 public struct SetPresenceRequest: Hashable, Sendable, CallMessage {
     /// Makes retries safe. See CreateRequest.idempotency_key.
     public var idempotencyKey: String = ""
-    /// The principal's name. "me" or empty means the caller.
+    /// The user's name. "me" or empty means the caller.
     public var name: String = ""
     /// The new presence. Required.
     public var presence: Presence?
@@ -497,7 +497,7 @@ public struct SetPresenceRequest: Hashable, Sendable, CallMessage {
 }
 
 /// A request for a page of directory changes.
-public struct ChangesRequest: Hashable, Sendable, CallMessage {
+public struct ListAuditLogRequest: Hashable, Sendable, CallMessage {
     /// The most changes on the page, from 1 to 500. The default is 100.
     public var pageSize: UInt32 = 0
     /// The `next_page_token` of the previous page.
@@ -519,9 +519,9 @@ public struct ChangesRequest: Hashable, Sendable, CallMessage {
 }
 
 /// A page of directory changes, newest first.
-public struct ChangesResponse: Hashable, Sendable, CallMessage {
+public struct ListAuditLogResponse: Hashable, Sendable, CallMessage {
     /// The changes.
-    public var changes: [DirectoryChange] = []
+    public var events: [AuditEvent] = []
     /// The `page_token` of the next page. Null on the last page.
     public var nextPageToken: String = ""
 
@@ -529,23 +529,23 @@ public struct ChangesResponse: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(2, self.nextPageToken)
-        writer.repeated(1, self.changes)
+        writer.repeated(1, self.events)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.changes = try reader.repeated(1)
+        self.events = try reader.repeated(1)
         self.nextPageToken = try reader.plain(2)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "changes", 2: "next_page_token"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "events", 2: "next_page_token"] }
 }
 
 /// A change of the directory or the settings.
-public struct DirectoryChange: Hashable, Sendable, CallMessage, CustomReflectable {
+public struct AuditEvent: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var number: UInt64 = 0
-        internal var atMs: Int64 = 0
-        internal var by: String = ""
+        internal var createdAtMs: Int64 = 0
+        internal var author: String = ""
         internal var role: Role?
         internal var origin: String = ""
         internal var subject: String = ""
@@ -568,15 +568,15 @@ public struct DirectoryChange: Hashable, Sendable, CallMessage, CustomReflectabl
             writer.plain(6, self.subject)
             writer.plain(5, self.origin)
             writer.optional(4, self.role)
-            writer.plain(3, self.by)
-            writer.plain(2, self.atMs)
+            writer.plain(3, self.author)
+            writer.plain(2, self.createdAtMs)
             writer.plain(1, self.number)
         }
 
         internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
             self.number = try reader.plain(1)
-            self.atMs = try reader.plain(2)
-            self.by = try reader.plain(3)
+            self.createdAtMs = try reader.plain(2)
+            self.author = try reader.plain(3)
             self.role = try reader.known(4)
             self.origin = try reader.plain(5)
             self.subject = try reader.plain(6)
@@ -597,14 +597,14 @@ public struct DirectoryChange: Hashable, Sendable, CallMessage, CustomReflectabl
         _modify { Box.makeUnique(&box); yield &box.value.number }
     }
     /// The time of the change.
-    package var atMs: Int64 {
-        get { box.value.atMs }
-        _modify { Box.makeUnique(&box); yield &box.value.atMs }
+    package var createdAtMs: Int64 {
+        get { box.value.createdAtMs }
+        _modify { Box.makeUnique(&box); yield &box.value.createdAtMs }
     }
     /// The author of the change.
-    public var by: String {
-        get { box.value.by }
-        _modify { Box.makeUnique(&box); yield &box.value.by }
+    public var author: String {
+        get { box.value.author }
+        _modify { Box.makeUnique(&box); yield &box.value.author }
     }
     /// The author's role.
     public var role: Role? {
@@ -616,7 +616,7 @@ public struct DirectoryChange: Hashable, Sendable, CallMessage, CustomReflectabl
         get { box.value.origin }
         _modify { Box.makeUnique(&box); yield &box.value.origin }
     }
-    /// The kind of entry that changed: settings, team, queue, principal, token, reply, widget, field,
+    /// The kind of entry that changed: settings, team, queue, user, token, reply, widget, field,
     /// view, article, token-key or node.
     public var subject: String {
         get { box.value.subject }
@@ -642,7 +642,7 @@ public struct DirectoryChange: Hashable, Sendable, CallMessage, CustomReflectabl
         get { box.value.added }
         _modify { Box.makeUnique(&box); yield &box.value.added }
     }
-    /// The display name that the team, queue or principal had at the time. May be empty.
+    /// The display name that the team, queue or user had at the time. May be empty.
     public var displayName: String {
         get { box.value.displayName }
         _modify { Box.makeUnique(&box); yield &box.value.displayName }
@@ -664,7 +664,7 @@ public struct DirectoryChange: Hashable, Sendable, CallMessage, CustomReflectabl
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "at", 3: "by", 4: "role", 5: "origin", 6: "subject", 7: "name", 8: "fields", 9: "removed", 75: "added", 76: "display_name", 77: "token"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "created_at", 3: "author", 4: "role", 5: "origin", 6: "subject", 7: "name", 8: "fields", 9: "removed", 75: "added", 76: "display_name", 77: "token"] }
 }
 
 /// One value that was changed.
@@ -694,7 +694,7 @@ public struct FieldChange: Hashable, Sendable, CallMessage {
 }
 
 /// No options.
-public struct VerifyChangesRequest: Hashable, Sendable, CallMessage {
+public struct VerifyAuditLogRequest: Hashable, Sendable, CallMessage {
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
@@ -705,7 +705,7 @@ public struct VerifyChangesRequest: Hashable, Sendable, CallMessage {
 }
 
 /// The result of verifying the directory's audit chain.
-public struct VerifyChangesResponse: Hashable, Sendable, CallMessage {
+public struct VerifyAuditLogResponse: Hashable, Sendable, CallMessage {
     /// The number of changes in the chain.
     public var count: UInt64 = 0
     /// The hash of the last change. Keep it to verify later that no earlier change was altered.
@@ -738,7 +738,7 @@ public struct VerifyChangesResponse: Hashable, Sendable, CallMessage {
 public struct RestoreRequest: Hashable, Sendable, CallMessage {
     /// Makes retries safe. See CreateRequest.idempotency_key.
     public var idempotencyKey: String = ""
-    /// The kind of entry: "team", "queue", "reply", "widget", "field", "trigger" or "principal". Required. A
+    /// The kind of entry: "team", "queue", "reply", "widget", "field", "trigger" or "user". Required. A
     /// widget comes back without its signing key.
     public var subject: String = ""
     /// The entry's name. Required.
@@ -827,10 +827,10 @@ public struct ListDirectoryRequest: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "page_token", 2: "page_size", 3: "name"] }
 }
 
-/// A page of principals.
-public struct ListPrincipalsResponse: Hashable, Sendable, CallMessage {
+/// A page of users.
+public struct ListUsersResponse: Hashable, Sendable, CallMessage {
     /// Sorted by name.
-    public var principals: [Principal] = []
+    public var users: [User] = []
     /// The `page_token` of the next page. Null on the last page.
     public var nextPageToken: String = ""
     /// The directory version at which the page was read.
@@ -841,16 +841,16 @@ public struct ListPrincipalsResponse: Hashable, Sendable, CallMessage {
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(3, self.directoryVersion)
         writer.plain(2, self.nextPageToken)
-        writer.repeated(1, self.principals)
+        writer.repeated(1, self.users)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.principals = try reader.repeated(1)
+        self.users = try reader.repeated(1)
         self.nextPageToken = try reader.plain(2)
         self.directoryVersion = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "principals", 2: "next_page_token", 3: "directory_version"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "users", 2: "next_page_token", 3: "directory_version"] }
 }
 
 /// A team.
@@ -947,24 +947,24 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var displayName: String = ""
         internal var addresses: [String] = []
         internal var keepOpen: Bool = false
-        internal var acknowledges: Bool?
+        internal var sendAcknowledgement: Bool?
         internal var acknowledgement: String = ""
         internal var signature: String = ""
         internal var skills: [String] = []
-        internal var offerTime: String = ""
+        internal var acceptTimeout: String = ""
         internal var aiFirst: Bool = false
         internal var slaTargets: [SLATarget] = []
         internal var noSla: Bool = false
-        internal var hours: String = ""
+        internal var businessHours: String = ""
         internal var holidays: [String] = []
-        internal var zone: String = ""
-        internal var callsForHelp: Bool?
-        internal var absentTime: String = ""
-        internal var aiSendsUnseen: Bool = false
+        internal var timeZone: String = ""
+        internal var alertWhenOverdue: Bool?
+        internal var unassignAfter: String = ""
+        internal var aiAutoReply: Bool = false
         internal var remindAfter: String = ""
         internal var reminder: String = ""
-        internal var silenceAfter: String = ""
-        internal var helpers: [String] = []
+        internal var noReplyTimeout: String = ""
+        internal var supervisors: [String] = []
         internal var aiAgent: Bool = false
         internal var chatsOnly: Bool = false
 
@@ -975,22 +975,22 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
             writer.plain(320, self.acknowledgement)
             writer.plain(310, self.chatsOnly)
             writer.plain(170, self.aiAgent)
-            writer.repeated(26, self.helpers)
-            writer.plain(23, self.silenceAfter)
+            writer.repeated(26, self.supervisors)
+            writer.plain(23, self.noReplyTimeout)
             writer.plain(22, self.reminder)
             writer.plain(21, self.remindAfter)
-            writer.plain(20, self.aiSendsUnseen)
-            writer.plain(16, self.absentTime)
-            writer.optional(15, self.callsForHelp)
-            writer.plain(14, self.zone)
+            writer.plain(20, self.aiAutoReply)
+            writer.plain(16, self.unassignAfter)
+            writer.optional(15, self.alertWhenOverdue)
+            writer.plain(14, self.timeZone)
             writer.repeated(13, self.holidays)
-            writer.plain(12, self.hours)
+            writer.plain(12, self.businessHours)
             writer.repeated(11, self.slaTargets)
             writer.plain(10, self.aiFirst)
-            writer.plain(9, self.offerTime)
+            writer.plain(9, self.acceptTimeout)
             writer.repeated(8, self.skills)
             writer.plain(7, self.signature)
-            writer.optional(6, self.acknowledges)
+            writer.optional(6, self.sendAcknowledgement)
             writer.plain(5, self.keepOpen)
             writer.repeated(4, self.addresses)
             writer.plain(3, self.displayName)
@@ -1004,22 +1004,22 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
             self.displayName = try reader.plain(3)
             self.addresses = try reader.repeated(4)
             self.keepOpen = try reader.plain(5)
-            self.acknowledges = try reader.optional(6)
+            self.sendAcknowledgement = try reader.optional(6)
             self.signature = try reader.plain(7)
             self.skills = try reader.repeated(8)
-            self.offerTime = try reader.plain(9)
+            self.acceptTimeout = try reader.plain(9)
             self.aiFirst = try reader.plain(10)
             self.slaTargets = try reader.repeated(11)
-            self.hours = try reader.plain(12)
+            self.businessHours = try reader.plain(12)
             self.holidays = try reader.repeated(13)
-            self.zone = try reader.plain(14)
-            self.callsForHelp = try reader.optional(15)
-            self.absentTime = try reader.plain(16)
-            self.aiSendsUnseen = try reader.plain(20)
+            self.timeZone = try reader.plain(14)
+            self.alertWhenOverdue = try reader.optional(15)
+            self.unassignAfter = try reader.plain(16)
+            self.aiAutoReply = try reader.plain(20)
             self.remindAfter = try reader.plain(21)
             self.reminder = try reader.plain(22)
-            self.silenceAfter = try reader.plain(23)
-            self.helpers = try reader.repeated(26)
+            self.noReplyTimeout = try reader.plain(23)
+            self.supervisors = try reader.repeated(26)
             self.aiAgent = try reader.plain(170)
             self.chatsOnly = try reader.plain(310)
             self.acknowledgement = try reader.plain(320)
@@ -1056,10 +1056,10 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.keepOpen }
     }
     /// If true, a mail that creates a case is acknowledged immediately, unless the mail was
-    /// machine-generated. Overrides the setting `acknowledge`.
-    public var acknowledges: Bool? {
-        get { box.value.acknowledges }
-        _modify { Box.makeUnique(&box); yield &box.value.acknowledges }
+    /// machine-generated. Overrides the setting `send-acknowledgement`.
+    public var sendAcknowledgement: Bool? {
+        get { box.value.sendAcknowledgement }
+        _modify { Box.makeUnique(&box); yield &box.value.sendAcknowledgement }
     }
     /// The acknowledgement's text, at most 4,096 bytes, with the placeholders of a saved reply.
     /// Overrides the setting `acknowledgement-text`.
@@ -1080,12 +1080,12 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
     }
     /// How long an agent has to accept a call or chat before it is offered to the next agent, for
     /// example 30s or 2m. The range is 5s to 7d; empty means 1m. Other cases are assigned directly.
-    public var offerTime: String {
-        get { box.value.offerTime }
-        _modify { Box.makeUnique(&box); yield &box.value.offerTime }
+    public var acceptTimeout: String {
+        get { box.value.acceptTimeout }
+        _modify { Box.makeUnique(&box); yield &box.value.acceptTimeout }
     }
     /// If true, a new case is first reserved for the queue's AI agents, provided that one is
-    /// available. The reservation lasts for offer_time. Requires ai_sends_unseen.
+    /// available. The reservation lasts for accept_timeout. Requires ai_auto_reply.
     public var aiFirst: Bool {
         get { box.value.aiFirst }
         _modify { Box.makeUnique(&box); yield &box.value.aiFirst }
@@ -1102,10 +1102,10 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.noSla }
     }
     /// The opening hours, for example "mon-fri 08:00-12:00 13:00-17:00, sat 10:00-14:00", or "always".
-    /// Overrides the setting `hours`.
-    public var hours: String {
-        get { box.value.hours }
-        _modify { Box.makeUnique(&box); yield &box.value.hours }
+    /// Overrides the setting `business-hours`.
+    public var businessHours: String {
+        get { box.value.businessHours }
+        _modify { Box.makeUnique(&box); yield &box.value.businessHours }
     }
     /// Non-working days, for example 2026-12-25, or "none". At most 200. Overrides the setting
     /// `holidays`.
@@ -1115,31 +1115,31 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
     }
     /// The time zone of the hours and holidays, for example Europe/Stockholm. Overrides the setting
     /// `zone`.
-    public var zone: String {
-        get { box.value.zone }
-        _modify { Box.makeUnique(&box); yield &box.value.zone }
+    public var timeZone: String {
+        get { box.value.timeZone }
+        _modify { Box.makeUnique(&box); yield &box.value.timeZone }
     }
     /// If true, supervisors are alerted when a reply or solution is late. The case then appears in a
-    /// separate list for supervisors, and is served before other cases of the same priority. The owner
+    /// separate list for supervisors, and is served before other cases of the same priority. The assignee
     /// keeps the case. Urgent cases always raise the alert immediately, regardless of this setting.
-    /// Overrides the setting `sla-alert`.
-    public var callsForHelp: Bool? {
-        get { box.value.callsForHelp }
-        _modify { Box.makeUnique(&box); yield &box.value.callsForHelp }
+    /// Overrides the setting `alert-when-overdue`.
+    public var alertWhenOverdue: Bool? {
+        get { box.value.alertWhenOverdue }
+        _modify { Box.makeUnique(&box); yield &box.value.alertWhenOverdue }
     }
-    /// How long a case that needs attention stays with an absent owner before it returns to the front
+    /// How long a case that needs attention stays with an absent assignee before it returns to the front
     /// of the queue. A case needs attention if its customer is waiting or its parking time has ended.
     /// Only opening hours count. Examples: 30m, 2h. The range is 1s to 90d; empty means 30m.
-    public var absentTime: String {
-        get { box.value.absentTime }
-        _modify { Box.makeUnique(&box); yield &box.value.absentTime }
+    public var unassignAfter: String {
+        get { box.value.unassignAfter }
+        _modify { Box.makeUnique(&box); yield &box.value.unassignAfter }
     }
     /// If true, AI agents take new cases and reply in the queue's name without human review. Replies
     /// are sent even if the model invents facts or a customer manipulates it. If false, AI agents
     /// write drafts.
-    public var aiSendsUnseen: Bool {
-        get { box.value.aiSendsUnseen }
-        _modify { Box.makeUnique(&box); yield &box.value.aiSendsUnseen }
+    public var aiAutoReply: Bool {
+        get { box.value.aiAutoReply }
+        _modify { Box.makeUnique(&box); yield &box.value.aiAutoReply }
     }
     /// How long to wait before reminding a customer who has not answered a question, for example 3d or
     /// "never". Only one reminder is sent. Overrides the setting `remind-after`.
@@ -1155,19 +1155,19 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.reminder }
         _modify { Box.makeUnique(&box); yield &box.value.reminder }
     }
-    /// How long a case waits for an answer before it becomes active again for its owner. The same
+    /// How long a case waits for an answer before it becomes active again for its assignee. The same
     /// limit applies to a case that was parked (put on hold) without an end time. Days are counted in
     /// the queue's working days, and any remaining hours in its opening hours. The range is 1s to 90d.
-    /// Overrides the setting `silence-after`.
-    public var silenceAfter: String {
-        get { box.value.silenceAfter }
-        _modify { Box.makeUnique(&box); yield &box.value.silenceAfter }
+    /// Overrides the setting `no-reply-timeout`.
+    public var noReplyTimeout: String {
+        get { box.value.noReplyTimeout }
+        _modify { Box.makeUnique(&box); yield &box.value.noReplyTimeout }
     }
     /// The supervisors who are alerted about late or urgent cases, at most 32. Empty means all
     /// supervisors of the team.
-    public var helpers: [String] {
-        get { box.value.helpers }
-        _modify { Box.makeUnique(&box); yield &box.value.helpers }
+    public var supervisors: [String] {
+        get { box.value.supervisors }
+        _modify { Box.makeUnique(&box); yield &box.value.supervisors }
     }
     /// If true, the built-in AI agent offers articles: in the acknowledgement of a new email,
     /// and in a new chat, which it has until it escalates.
@@ -1192,7 +1192,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "team", 3: "display_name", 4: "addresses", 5: "keep_open", 6: "acknowledges", 320: "acknowledgement", 7: "signature", 8: "skills", 9: "offer_time", 10: "ai_first", 11: "sla_targets", 480: "no_sla", 12: "hours", 13: "holidays", 14: "zone", 15: "calls_for_help", 16: "absent_time", 20: "ai_sends_unseen", 21: "remind_after", 22: "reminder", 23: "silence_after", 26: "helpers", 170: "ai_agent", 310: "chats_only"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "team", 3: "display_name", 4: "addresses", 5: "keep_open", 6: "send_acknowledgement", 320: "acknowledgement", 7: "signature", 8: "skills", 9: "accept_timeout", 10: "ai_first", 11: "sla_targets", 480: "no_sla", 12: "business_hours", 13: "holidays", 14: "time_zone", 15: "alert_when_overdue", 16: "unassign_after", 20: "ai_auto_reply", 21: "remind_after", 22: "reminder", 23: "no_reply_timeout", 26: "supervisors", 170: "ai_agent", 310: "chats_only"] }
 }
 
 /// The time within which a queue's cases must get a response or a resolution.
@@ -1298,7 +1298,7 @@ public struct PutSavedReplyRequest: Hashable, Sendable, CallMessage {
     /// Makes retries safe. See CreateRequest.idempotency_key.
     public var idempotencyKey: String = ""
     /// The complete saved reply.
-    public var reply: SavedReply = .init()
+    public var savedReply: SavedReply = .init()
     /// If true, the call fails with the kind `exists` if the name is taken.
     public var createOnly: Bool = false
     /// The `directory_version` of the list that you read. If the directory has changed since, the call
@@ -1314,25 +1314,25 @@ public struct PutSavedReplyRequest: Hashable, Sendable, CallMessage {
         writer.plain(5, self.renameFrom)
         writer.plain(4, self.directoryVersion)
         writer.plain(3, self.createOnly)
-        writer.unlessEmpty(2, self.reply)
+        writer.unlessEmpty(2, self.savedReply)
         writer.plain(1, self.idempotencyKey)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.idempotencyKey = try reader.plain(1)
-        if let value: SavedReply = try reader.optional(2) { self.reply = value }
+        if let value: SavedReply = try reader.optional(2) { self.savedReply = value }
         self.createOnly = try reader.plain(3)
         self.directoryVersion = try reader.plain(4)
         self.renameFrom = try reader.plain(5)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "reply", 3: "create_only", 4: "directory_version", 5: "rename_from"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "saved_reply", 3: "create_only", 4: "directory_version", 5: "rename_from"] }
 }
 
 /// A page of saved replies.
 public struct ListSavedRepliesResponse: Hashable, Sendable, CallMessage {
     /// Sorted by name.
-    public var replies: [SavedReply] = []
+    public var savedReplies: [SavedReply] = []
     /// The `page_token` of the next page. Null on the last page.
     public var nextPageToken: String = ""
     /// The directory version at which the page was read.
@@ -1343,16 +1343,16 @@ public struct ListSavedRepliesResponse: Hashable, Sendable, CallMessage {
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(3, self.directoryVersion)
         writer.plain(2, self.nextPageToken)
-        writer.repeated(1, self.replies)
+        writer.repeated(1, self.savedReplies)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.replies = try reader.allKnown(1)
+        self.savedReplies = try reader.allKnown(1)
         self.nextPageToken = try reader.plain(2)
         self.directoryVersion = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "replies", 2: "next_page_token", 3: "directory_version"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "saved_replies", 2: "next_page_token", 3: "directory_version"] }
 }
 
 /// The live chat and the web form of a site.
@@ -1370,7 +1370,7 @@ public struct Widget: Hashable, Sendable, ProtoMessage {
     /// The privacy policy, an `http` or `https` URL. May be empty.
     public var privacyLink: String
     /// The time at which the signing key was made, or 0 if there is none. Output only.
-    public var keyMadeAtMs: Int64
+    public var keyCreatedAtMs: Int64
 
     public init(
         name: String = "",
@@ -1378,18 +1378,18 @@ public struct Widget: Hashable, Sendable, ProtoMessage {
         sites: [String] = [],
         greeting: String = "",
         privacyLink: String = "",
-        keyMadeAtMs: Int64 = 0
+        keyCreatedAtMs: Int64 = 0
     ) {
         self.name = name
         self.queue = queue
         self.sites = sites
         self.greeting = greeting
         self.privacyLink = privacyLink
-        self.keyMadeAtMs = keyMadeAtMs
+        self.keyCreatedAtMs = keyCreatedAtMs
     }
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(7, self.keyMadeAtMs)
+        writer.plain(7, self.keyCreatedAtMs)
         writer.plain(6, self.privacyLink)
         writer.plain(5, self.greeting)
         writer.repeated(3, self.sites)
@@ -1403,7 +1403,7 @@ public struct Widget: Hashable, Sendable, ProtoMessage {
         self.sites = try reader.repeated(3)
         self.greeting = try reader.plain(5)
         self.privacyLink = try reader.plain(6)
-        self.keyMadeAtMs = try reader.plain(7)
+        self.keyCreatedAtMs = try reader.plain(7)
     }
 
     public static func == (left: Self, right: Self) -> Bool {
@@ -1412,11 +1412,11 @@ public struct Widget: Hashable, Sendable, ProtoMessage {
         guard left.sites.hasSameBytes(as: right.sites) else { return false }
         guard left.greeting.hasSameBytes(as: right.greeting) else { return false }
         guard left.privacyLink.hasSameBytes(as: right.privacyLink) else { return false }
-        guard left.keyMadeAtMs == right.keyMadeAtMs else { return false }
+        guard left.keyCreatedAtMs == right.keyCreatedAtMs else { return false }
         return true
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "queue", 3: "sites", 5: "greeting", 6: "privacy_link", 7: "key_made_at"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "queue", 3: "sites", 5: "greeting", 6: "privacy_link", 7: "key_created_at"] }
 }
 
 /// Adds or replaces a widget.
@@ -1750,7 +1750,7 @@ public struct NewSigningKeyResponse: Hashable, Sendable, CallMessage {
 }
 
 /// No options yet.
-public struct BoardRequest: Hashable, Sendable, CallMessage {
+public struct GetDashboardRequest: Hashable, Sendable, CallMessage {
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
@@ -1761,43 +1761,43 @@ public struct BoardRequest: Hashable, Sendable, CallMessage {
 }
 
 /// The coordinator's view of the agents' case loads and the waiting cases.
-public struct BoardResponse: Hashable, Sendable, CallMessage {
-    /// All principals who may own cases, sorted by name.
-    public var agents: [BoardAgent] = []
+public struct Dashboard: Hashable, Sendable, CallMessage {
+    /// All users who may own cases, sorted by name.
+    public var agents: [AgentLoad] = []
     /// The waiting cases, grouped by queue. Queues without waiting cases are omitted.
-    public var lines: [BoardLine] = []
+    public var queues: [QueueBacklog] = []
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.repeated(2, self.lines)
+        writer.repeated(2, self.queues)
         writer.repeated(1, self.agents)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.agents = try reader.repeated(1)
-        self.lines = try reader.repeated(2)
+        self.queues = try reader.repeated(2)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "agents", 2: "lines"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "agents", 2: "queues"] }
 }
 
-/// A principal who may own cases.
-public struct BoardAgent: Hashable, Sendable, CallMessage {
+/// A user who may own cases.
+public struct AgentLoad: Hashable, Sendable, CallMessage {
     /// The agent's name in the directory.
     public var name: String = ""
     /// Whether the agent is present and accepts new cases.
     public var presence: Presence?
     /// The number of the agent's assigned and open cases.
-    public var inHand: UInt32 = 0
+    public var activeCases: UInt32 = 0
     /// The agent's maximum number of cases.
-    public var maximum: UInt32 = 0
+    public var caseLimit: UInt32 = 0
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(4, self.maximum)
-        writer.plain(3, self.inHand)
+        writer.plain(4, self.caseLimit)
+        writer.plain(3, self.activeCases)
         writer.optional(2, self.presence)
         writer.plain(1, self.name)
     }
@@ -1805,32 +1805,32 @@ public struct BoardAgent: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.name = try reader.plain(1)
         self.presence = try reader.known(2)
-        self.inHand = try reader.plain(3)
-        self.maximum = try reader.plain(4)
+        self.activeCases = try reader.plain(3)
+        self.caseLimit = try reader.plain(4)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "presence", 3: "in_hand", 4: "maximum"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "presence", 3: "active_cases", 4: "case_limit"] }
 }
 
 /// A group of waiting cases that share a queue and the same eligible agents.
-public struct BoardLine: Hashable, Sendable, CallMessage {
+public struct QueueBacklog: Hashable, Sendable, CallMessage {
     /// The queue.
     public var queue: String = ""
     /// The team whose agents can take the cases. Empty if the cases wait for a supervisor.
     public var team: String = ""
     /// The number of waiting cases.
-    public var waiting: UInt32 = 0
+    public var unassigned: UInt32 = 0
     /// The time at which the first of these cases began waiting.
     package var oldestAtMs: Int64 = 0
     /// The reason why the cases cannot be assigned.
-    public var obstacle: Obstacle?
+    public var reason: UnassignedReason?
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.optional(5, self.obstacle)
+        writer.optional(5, self.reason)
         writer.plain(4, self.oldestAtMs)
-        writer.plain(3, self.waiting)
+        writer.plain(3, self.unassigned)
         writer.plain(2, self.team)
         writer.plain(1, self.queue)
     }
@@ -1838,12 +1838,12 @@ public struct BoardLine: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.queue = try reader.plain(1)
         self.team = try reader.plain(2)
-        self.waiting = try reader.plain(3)
+        self.unassigned = try reader.plain(3)
         self.oldestAtMs = try reader.plain(4)
-        self.obstacle = try reader.known(5)
+        self.reason = try reader.known(5)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "queue", 2: "team", 3: "waiting", 4: "oldest_at", 5: "obstacle"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "queue", 2: "team", 3: "unassigned", 4: "oldest_at", 5: "reason"] }
 }
 
 /// Adds or replaces a queue.
@@ -1912,13 +1912,13 @@ public struct ListQueuesResponse: Hashable, Sendable, CallMessage {
 public struct IssueTokenRequest: Hashable, Sendable, CallMessage {
     /// See CreateRequest. A repeated call returns the same token ID, but no secret.
     public var idempotencyKey: String = ""
-    /// The token's owner. Required.
-    public var principal: String = ""
+    /// The token's assignee. Required.
+    public var user: String = ""
     /// The lifetime, for example 30d or 12h. Empty means unlimited, or 7d for a one-time sign-in
     /// token.
     public var lifetime: String = ""
     /// If true, the token is valid only for a single sign-in to the web UI.
-    public var signsInOnce: Bool = false
+    public var singleUse: Bool = false
     /// Tells people the token's use, such as `CRM`. At most 256 bytes.
     public var name: String = ""
 
@@ -1926,21 +1926,21 @@ public struct IssueTokenRequest: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(5, self.name)
-        writer.plain(4, self.signsInOnce)
+        writer.plain(4, self.singleUse)
         writer.plain(3, self.lifetime)
-        writer.plain(2, self.principal)
+        writer.plain(2, self.user)
         writer.plain(1, self.idempotencyKey)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.idempotencyKey = try reader.plain(1)
-        self.principal = try reader.plain(2)
+        self.user = try reader.plain(2)
         self.lifetime = try reader.plain(3)
-        self.signsInOnce = try reader.plain(4)
+        self.singleUse = try reader.plain(4)
         self.name = try reader.plain(5)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "principal", 3: "lifetime", 4: "signs_in_once", 5: "name"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "user", 3: "lifetime", 4: "single_use", 5: "name"] }
 }
 
 /// A new token.
@@ -2000,10 +2000,10 @@ public struct InviteResponse: Hashable, Sendable, CallMessage {
     /// True if the mail server has accepted the email. Then `secret` and `link` are empty.
     public var emailed: Bool = false
     /// The reason why the email was not sent. Not set if none was asked for.
-    public var obstacle: EmailObstacle?
+    public var notSentReason: NotSentReason?
     /// The one-time sign-in token.
     public var secret: String = ""
-    /// `DESK-ADDRESS/signin#SECRET`. Empty if the setting `desk-address` is.
+    /// `DESK-ADDRESS/signin#SECRET`. Empty if the setting `public-url` is.
     public var link: String = ""
     /// The time at which the link expires.
     package var expiresAtMs: Int64 = 0
@@ -2014,19 +2014,19 @@ public struct InviteResponse: Hashable, Sendable, CallMessage {
         writer.plain(5, self.expiresAtMs)
         writer.plain(4, self.link)
         writer.plain(3, self.secret)
-        writer.optional(2, self.obstacle)
+        writer.optional(2, self.notSentReason)
         writer.plain(1, self.emailed)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.emailed = try reader.plain(1)
-        self.obstacle = try reader.known(2)
+        self.notSentReason = try reader.known(2)
         self.secret = try reader.plain(3)
         self.link = try reader.plain(4)
         self.expiresAtMs = try reader.plain(5)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "emailed", 2: "obstacle", 3: "secret", 4: "link", 5: "expires_at"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "emailed", 2: "not_sent_reason", 3: "secret", 4: "link", 5: "expires_at"] }
 }
 
 /// A request to start a session.
@@ -2111,9 +2111,9 @@ public struct RotateTokenKeyRequest: Hashable, Sendable, CallMessage {
 /// A token, without its secret.
 public struct Token: Hashable, Sendable, CallMessage {
     /// The token's ID.
-    public var tokenID: String = ""
-    /// The token's owner.
-    public var principal: String = ""
+    public var id: String = ""
+    /// The token's assignee.
+    public var user: String = ""
     /// The time at which the token was issued.
     package var createdAtMs: Int64 = 0
     /// The expiry time, or 0 if the token never expires.
@@ -2133,13 +2133,13 @@ public struct Token: Hashable, Sendable, CallMessage {
         writer.plain(5, self.revoked)
         writer.plain(4, self.expiresAtMs)
         writer.plain(3, self.createdAtMs)
-        writer.plain(2, self.principal)
-        writer.plain(1, self.tokenID)
+        writer.plain(2, self.user)
+        writer.plain(1, self.id)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.tokenID = try reader.plain(1)
-        self.principal = try reader.plain(2)
+        self.id = try reader.plain(1)
+        self.user = try reader.plain(2)
         self.createdAtMs = try reader.plain(3)
         self.expiresAtMs = try reader.plain(4)
         self.revoked = try reader.plain(5)
@@ -2147,7 +2147,7 @@ public struct Token: Hashable, Sendable, CallMessage {
         self.name = try reader.plain(7)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "token_id", 2: "principal", 3: "created_at", 4: "expires_at", 5: "revoked", 6: "kind", 7: "name"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "user", 3: "created_at", 4: "expires_at", 5: "revoked", 6: "kind", 7: "name"] }
 }
 
 /// A page of tokens.
@@ -2182,10 +2182,10 @@ public struct SetupProgress: Hashable, Sendable, CallMessage {
     public var mailbox: Bool = false
     /// A sender name is set, or the company or a queue has a signature.
     public var signature: Bool = false
-    /// The setting desk-address is set.
-    public var publicAddress: Bool = false
+    /// The setting public-url is set.
+    public var publicURL: Bool = false
     /// The company or a queue has business hours.
-    public var hours: Bool = false
+    public var businessHours: Bool = false
     /// The company or a queue has an SLA target.
     public var sla: Bool = false
     /// There are at least two agents or supervisors.
@@ -2208,8 +2208,8 @@ public struct SetupProgress: Hashable, Sendable, CallMessage {
         writer.plain(7, self.backup)
         writer.plain(6, self.teammates)
         writer.plain(5, self.sla)
-        writer.plain(4, self.hours)
-        writer.plain(3, self.publicAddress)
+        writer.plain(4, self.businessHours)
+        writer.plain(3, self.publicURL)
         writer.plain(2, self.signature)
         writer.plain(1, self.mailbox)
     }
@@ -2217,8 +2217,8 @@ public struct SetupProgress: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.mailbox = try reader.plain(1)
         self.signature = try reader.plain(2)
-        self.publicAddress = try reader.plain(3)
-        self.hours = try reader.plain(4)
+        self.publicURL = try reader.plain(3)
+        self.businessHours = try reader.plain(4)
         self.sla = try reader.plain(5)
         self.teammates = try reader.plain(6)
         self.backup = try reader.plain(7)
@@ -2227,7 +2227,7 @@ public struct SetupProgress: Hashable, Sendable, CallMessage {
         self.articles = try reader.plain(10)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "mailbox", 2: "signature", 3: "public_address", 4: "hours", 5: "sla", 6: "teammates", 7: "backup", 8: "chat", 9: "form", 10: "articles"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "mailbox", 2: "signature", 3: "public_url", 4: "business_hours", 5: "sla", 6: "teammates", 7: "backup", 8: "chat", 9: "form", 10: "articles"] }
 }
 
 /// A change of a person's own details. Absent fields stay unchanged.
@@ -2237,9 +2237,9 @@ public struct SetPreferencesRequest: Hashable, Sendable, CallMessage {
     /// The name that colleagues and customers see. An empty one is refused, and so is one with markup, an
     /// address or invisible characters. A colleague's name is refused with `exists`.
     public var displayName: String?
-    /// See `Principal.signature`. Empty selects the queue's or the company's.
+    /// See `User.signature`. Empty selects the queue's or the company's.
     public var signature: String?
-    /// See `Principal.language`.
+    /// See `User.language`.
     public var language: String?
     /// True to get emails about assignments, replies and mentions while offline. That needs an email
     /// address.
@@ -2272,13 +2272,13 @@ public struct SetPreferencesRequest: Hashable, Sendable, CallMessage {
 
 /// The methods of `casecluster.v1.Directory`.
 package enum DirectoryMethods {
-    package static let putPrincipal = ProtocolMethod<PutPrincipalRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/PutPrincipal")
-    package static let removePrincipal = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/RemovePrincipal")
-    package static let listPrincipals = ProtocolMethod<ListDirectoryRequest, ListPrincipalsResponse>(path: "/casecluster.v1.Directory/ListPrincipals")
+    package static let putUser = ProtocolMethod<PutUserRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/PutUser")
+    package static let removeUser = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/RemoveUser")
+    package static let listUsers = ProtocolMethod<ListDirectoryRequest, ListUsersResponse>(path: "/casecluster.v1.Directory/ListUsers")
     package static let setPresence = ProtocolMethod<SetPresenceRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/SetPresence")
     package static let setPreferences = ProtocolMethod<SetPreferencesRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/SetPreferences")
-    package static let here = ProtocolMethod<HereRequest, HereResponse>(path: "/casecluster.v1.Directory/Here")
-    package static let me = ProtocolMethod<MeRequest, Principal>(path: "/casecluster.v1.Directory/Me")
+    package static let heartbeat = ProtocolMethod<HeartbeatRequest, HeartbeatResponse>(path: "/casecluster.v1.Directory/Heartbeat")
+    package static let me = ProtocolMethod<MeRequest, User>(path: "/casecluster.v1.Directory/Me")
     package static let putTeam = ProtocolMethod<PutTeamRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/PutTeam")
     package static let removeTeam = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/RemoveTeam")
     package static let listTeams = ProtocolMethod<ListDirectoryRequest, ListTeamsResponse>(path: "/casecluster.v1.Directory/ListTeams")
@@ -2303,14 +2303,14 @@ package enum DirectoryMethods {
     package static let putBlockedSender = ProtocolMethod<PutBlockedSenderRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/PutBlockedSender")
     package static let removeBlockedSender = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/RemoveBlockedSender")
     package static let listBlockedSenders = ProtocolMethod<ListDirectoryRequest, ListBlockedSendersResponse>(path: "/casecluster.v1.Directory/ListBlockedSenders")
-    package static let board = ProtocolMethod<BoardRequest, BoardResponse>(path: "/casecluster.v1.Directory/Board")
+    package static let getDashboard = ProtocolMethod<GetDashboardRequest, Dashboard>(path: "/casecluster.v1.Directory/GetDashboard")
     package static let revokeToken = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/RevokeToken")
     package static let rotateTokenKey = ProtocolMethod<RotateTokenKeyRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/RotateTokenKey")
     package static let signIn = ProtocolMethod<SignInRequest, SignInResponse>(path: "/casecluster.v1.Directory/SignIn")
     package static let signOut = ProtocolMethod<SignOutRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/SignOut")
     package static let invite = ProtocolMethod<InviteRequest, InviteResponse>(path: "/casecluster.v1.Directory/Invite")
     package static let listTokens = ProtocolMethod<ListDirectoryRequest, ListTokensResponse>(path: "/casecluster.v1.Directory/ListTokens")
-    package static let changes = ProtocolMethod<ChangesRequest, ChangesResponse>(path: "/casecluster.v1.Directory/Changes")
-    package static let verifyChanges = ProtocolMethod<VerifyChangesRequest, VerifyChangesResponse>(path: "/casecluster.v1.Directory/VerifyChanges")
+    package static let listAuditLog = ProtocolMethod<ListAuditLogRequest, ListAuditLogResponse>(path: "/casecluster.v1.Directory/ListAuditLog")
+    package static let verifyAuditLog = ProtocolMethod<VerifyAuditLogRequest, VerifyAuditLogResponse>(path: "/casecluster.v1.Directory/VerifyAuditLog")
     package static let restore = ProtocolMethod<RestoreRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/Restore")
 }

@@ -27,7 +27,7 @@ public struct ListPublicArticlesRequest: Hashable, Sendable, CallMessage {
 /// A question.
 public struct SearchPublicArticlesRequest: Hashable, Sendable, CallMessage {
     /// The question. Only its first 2,048 bytes count, and the request may have 16 KiB.
-    public var text: String = ""
+    public var query: String = ""
     /// The most articles on the page, from 1 to 20. The default is 3.
     public var pageSize: UInt32 = 0
     /// The `next_page_token` of the previous page.
@@ -38,34 +38,34 @@ public struct SearchPublicArticlesRequest: Hashable, Sendable, CallMessage {
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(3, self.pageToken)
         writer.plain(2, self.pageSize)
-        writer.plain(1, self.text)
+        writer.plain(1, self.query)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.text = try reader.plain(1)
+        self.query = try reader.plain(1)
         self.pageSize = try reader.plain(2)
         self.pageToken = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "text", 2: "page_size", 3: "page_token"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "query", 2: "page_size", 3: "page_token"] }
 }
 
 /// Names an article.
 public struct ReadPublicArticleRequest: Hashable, Sendable, CallMessage {
     /// The article's ID.
-    public var id: String = ""
+    public var slug: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(1, self.id)
+        writer.plain(1, self.slug)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.id = try reader.plain(1)
+        self.slug = try reader.plain(1)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "slug"] }
 }
 
 /// Some public articles, and the facts that a page shows around them.
@@ -114,7 +114,7 @@ public struct PublicArticles: Hashable, Sendable, CallMessage {
 /// An article as customers see it.
 public struct PublicArticle: Hashable, Sendable, CallMessage {
     /// The article's ID. Its page is `/help/ID`.
-    public var id: String = ""
+    public var slug: String = ""
     /// The article's title.
     public var title: String = ""
     /// The article's language as a code, such as `sv`. May be empty.
@@ -134,11 +134,11 @@ public struct PublicArticle: Hashable, Sendable, CallMessage {
         writer.plain(4, self.excerpt)
         writer.plain(3, self.language)
         writer.plain(2, self.title)
-        writer.plain(1, self.id)
+        writer.plain(1, self.slug)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.id = try reader.plain(1)
+        self.slug = try reader.plain(1)
         self.title = try reader.plain(2)
         self.language = try reader.plain(3)
         self.excerpt = try reader.plain(4)
@@ -146,13 +146,13 @@ public struct PublicArticle: Hashable, Sendable, CallMessage {
         self.isSample = try reader.plain(6)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "title", 3: "language", 4: "excerpt", 5: "text", 6: "is_sample"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "slug", 2: "title", 3: "language", 4: "excerpt", 5: "text", 6: "is_sample"] }
 }
 
-/// The methods of `casecluster.v1.Help`.
-package enum HelpMethods {
-    package static let list = ProtocolMethod<ListPublicArticlesRequest, PublicArticles>(path: "/casecluster.v1.Help/List")
-    package static let search = ProtocolMethod<SearchPublicArticlesRequest, PublicArticles>(path: "/casecluster.v1.Help/Search")
-    package static let read = ProtocolMethod<ReadPublicArticleRequest, PublicArticles>(path: "/casecluster.v1.Help/Read")
-    package static let getLogo = ProtocolMethod<GetLogoRequest, Logo>(path: "/casecluster.v1.Help/GetLogo")
+/// The methods of `casecluster.v1.HelpCenter`.
+package enum HelpCenterMethods {
+    package static let list = ProtocolMethod<ListPublicArticlesRequest, PublicArticles>(path: "/casecluster.v1.HelpCenter/List")
+    package static let search = ProtocolMethod<SearchPublicArticlesRequest, PublicArticles>(path: "/casecluster.v1.HelpCenter/Search")
+    package static let read = ProtocolMethod<ReadPublicArticleRequest, PublicArticles>(path: "/casecluster.v1.HelpCenter/Read")
+    package static let getLogo = ProtocolMethod<GetLogoRequest, Logo>(path: "/casecluster.v1.HelpCenter/GetLogo")
 }

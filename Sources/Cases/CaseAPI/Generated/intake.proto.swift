@@ -9,7 +9,7 @@ public enum SubmitOutcome: UInt8, ProtoEnumeration {
     /// A case was created.
     case created = 1
     /// The mail, chat or call was added to an existing case as the requester's comment.
-    case commented = 2
+    case replied = 2
     /// The message was added to an existing case as a third party's comment, or as an internal note if
     /// it is an automatic reply.
     case attached = 3
@@ -17,17 +17,17 @@ public enum SubmitOutcome: UInt8, ProtoEnumeration {
     case followUp = 4
     /// The mail is a delivery report for a mail that we did not send, which means that our address was
     /// forged. No case was created.
-    case refused = 5
+    case rejected = 5
     /// The event belongs to an internal call. No case was created.
     case ignored = 6
 
     public var label: String {
         switch self {
         case .created: "created"
-        case .commented: "commented"
+        case .replied: "replied"
         case .attached: "attached"
         case .followUp: "follow-up"
-        case .refused: "refused"
+        case .rejected: "rejected"
         case .ignored: "ignored"
         }
     }
@@ -38,7 +38,7 @@ public struct SubmitRequest: Hashable, Sendable, CallMessage {
     public enum Contact: Hashable, Sendable {
         /// An RFC 5322 message of at most 36 MiB. If the message exceeds 4 MiB, its largest attachments
         /// are stored separately.
-        case mail([UInt8])
+        case email([UInt8])
         /// A web chat as JSON (Protocol/Specs/intake.md).
         case chat([UInt8])
         /// A call record as JSON (Protocol/Specs/intake.md).
@@ -57,7 +57,7 @@ public struct SubmitRequest: Hashable, Sendable, CallMessage {
         writer.plain(105, self.voicemail)
         writer.plain(4, self.queue)
         switch self.contact {
-        case .mail(let value): writer.put(1, value)
+        case .email(let value): writer.put(1, value)
         case .chat(let value): writer.put(2, value)
         case .call(let value): writer.put(3, value)
         case nil: break
@@ -67,7 +67,7 @@ public struct SubmitRequest: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         _ = try reader.reaches(1)
         switch reader.field {
-        case 1: self.contact = .mail(try reader.take())
+        case 1: self.contact = .email(try reader.take())
         case 2: self.contact = .chat(try reader.take())
         case 3: self.contact = .call(try reader.take())
         default: break
@@ -77,13 +77,13 @@ public struct SubmitRequest: Hashable, Sendable, CallMessage {
         self.voicemail = try reader.plain(105)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "mail", 2: "chat", 3: "call", 4: "queue", 105: "voicemail"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "email", 2: "chat", 3: "call", 4: "queue", 105: "voicemail"] }
 }
 
 /// The result of submitting a mail, chat or call.
 public struct SubmitResponse: Hashable, Sendable, CallMessage {
     /// The case that the mail, chat or call belongs to. Empty if there is none.
-    package var caseIDText: String = ""
+    package var idText: String = ""
     /// The outcome. A duplicate reports the original outcome, except that ATTACHED is reported as
     /// COMMENTED.
     public var outcome: SubmitOutcome?
@@ -104,11 +104,11 @@ public struct SubmitResponse: Hashable, Sendable, CallMessage {
         writer.plain(4, self.externalKey)
         writer.plain(3, self.duplicate)
         writer.optional(2, self.outcome)
-        writer.plain(1, self.caseIDText)
+        writer.plain(1, self.idText)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.caseIDText = try reader.plain(1)
+        self.idText = try reader.plain(1)
         self.outcome = try reader.known(2)
         self.duplicate = try reader.plain(3)
         self.externalKey = try reader.plain(4)
@@ -116,17 +116,17 @@ public struct SubmitResponse: Hashable, Sendable, CallMessage {
         self.number = try reader.plain(330)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "outcome", 3: "duplicate", 4: "external_key", 5: "status", 330: "number"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "outcome", 3: "duplicate", 4: "external_key", 5: "status", 330: "number"] }
 
     /// The case that the mail, chat or call belongs to. Empty if there is none.
-    public var caseID: CaseID? {
-        get { CaseID(caseIDText) }
-        set { caseIDText = newValue?.description ?? "" }
+    public var id: CaseID? {
+        get { CaseID(idText) }
+        set { idText = newValue?.description ?? "" }
     }
 }
 
 /// Asks for refused mails.
-public struct RefusedRequest: Hashable, Sendable, CallMessage {
+public struct ListRejectedRequest: Hashable, Sendable, CallMessage {
     /// The most emails on the page, from 1 to 500. The default is 100.
     public var pageSize: UInt32 = 0
     /// The `next_page_token` of the previous page.
@@ -148,9 +148,9 @@ public struct RefusedRequest: Hashable, Sendable, CallMessage {
 }
 
 /// A refused mail, for which no case was created.
-public struct RefusedMail: Hashable, Sendable, CallMessage {
+public struct RejectedEmail: Hashable, Sendable, CallMessage {
     /// The arrival time, in milliseconds since 1970.
-    package var atMs: Int64 = 0
+    package var createdAtMs: Int64 = 0
     /// The address of the sending mail system. May be empty.
     public var from: String = ""
     /// The reason.
@@ -161,22 +161,22 @@ public struct RefusedMail: Hashable, Sendable, CallMessage {
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(3, self.reason)
         writer.plain(2, self.from)
-        writer.plain(1, self.atMs)
+        writer.plain(1, self.createdAtMs)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.atMs = try reader.plain(1)
+        self.createdAtMs = try reader.plain(1)
         self.from = try reader.plain(2)
         self.reason = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "at", 2: "from", 3: "reason"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "created_at", 2: "from", 3: "reason"] }
 }
 
 /// Refused mails.
-public struct RefusedResponse: Hashable, Sendable, CallMessage {
+public struct ListRejectedResponse: Hashable, Sendable, CallMessage {
     /// The mails, newest first.
-    public var mails: [RefusedMail] = []
+    public var emails: [RejectedEmail] = []
     /// The `page_token` of the next page. Null on the last page.
     public var nextPageToken: String = ""
 
@@ -184,15 +184,15 @@ public struct RefusedResponse: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(2, self.nextPageToken)
-        writer.repeated(1, self.mails)
+        writer.repeated(1, self.emails)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.mails = try reader.repeated(1)
+        self.emails = try reader.repeated(1)
         self.nextPageToken = try reader.plain(2)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "mails", 2: "next_page_token"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "emails", 2: "next_page_token"] }
 }
 
 /// Adds or removes the sample cases.
@@ -245,7 +245,7 @@ public struct SamplesResponse: Hashable, Sendable, CallMessage {
 /// The methods of `casecluster.v1.Intake`.
 package enum IntakeMethods {
     package static let submit = ProtocolMethod<SubmitRequest, SubmitResponse>(path: "/casecluster.v1.Intake/Submit")
-    package static let refused = ProtocolMethod<RefusedRequest, RefusedResponse>(path: "/casecluster.v1.Intake/Refused")
+    package static let listRejected = ProtocolMethod<ListRejectedRequest, ListRejectedResponse>(path: "/casecluster.v1.Intake/ListRejected")
     package static let addSamples = ProtocolMethod<SamplesRequest, SamplesResponse>(path: "/casecluster.v1.Intake/AddSamples")
     package static let listSamples = ProtocolMethod<ListSamplesRequest, SamplesResponse>(path: "/casecluster.v1.Intake/ListSamples")
     package static let removeSamples = ProtocolMethod<SamplesRequest, SamplesResponse>(path: "/casecluster.v1.Intake/RemoveSamples")

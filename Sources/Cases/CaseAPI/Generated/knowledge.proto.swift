@@ -6,7 +6,7 @@ import Primitives
 public struct Article: Hashable, Sendable, CallMessage {
     /// Identifies the article, also in URLs: at most 100 of the characters a to z, 0 to 9, `-` and `_`.
     /// Required.
-    public var name: String = ""
+    public var slug: String = ""
     /// The title, on one line of at most 256 bytes. Required.
     public var title: String = ""
     /// The text in Markdown, at most 16,384 bytes. May be empty.
@@ -14,9 +14,9 @@ public struct Article: Hashable, Sendable, CallMessage {
     /// The language as a code, such as `sv` or `pt-BR`. May be empty.
     public var language: String = ""
     /// True if anybody may read the title and the text. Otherwise the article is internal.
-    public var isPublic: Bool = false
+    public var `public`: Bool = false
     /// True if the AI agent may offer the article. It must then be public and have a text.
-    public var isAutomatic: Bool = false
+    public var aiApproved: Bool = false
     /// Example questions that the article answers. They improve matching, and customers never see them.
     /// At most 1,000 of 1,024 bytes each, and 32,768 bytes together with the text.
     public var questions: [String] = []
@@ -24,11 +24,11 @@ public struct Article: Hashable, Sendable, CallMessage {
     /// the call fails with the kind `directory-changed` if the article has another. 0 disables the check.
     public var version: UInt64 = 0
     /// The directory name of this version's author. Empty if the cluster wrote it. Output only.
-    public var changedBy: String = ""
+    public var updatedBy: String = ""
     /// The author's display name. Output only.
-    public var changedByName: String = ""
+    public var updatedByName: String = ""
     /// The time at which this version was written. Output only.
-    package var changedAtMs: Int64 = 0
+    package var updatedAtMs: Int64 = 0
     /// The number of example questions, also where they are left out. Output only.
     public var questionCount: UInt32 = 0
     /// The size of the text in bytes, also where it is left out. Output only.
@@ -39,42 +39,42 @@ public struct Article: Hashable, Sendable, CallMessage {
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(13, self.textBytes)
         writer.plain(12, self.questionCount)
-        writer.plain(11, self.changedAtMs)
-        writer.plain(10, self.changedByName)
-        writer.plain(9, self.changedBy)
+        writer.plain(11, self.updatedAtMs)
+        writer.plain(10, self.updatedByName)
+        writer.plain(9, self.updatedBy)
         writer.plain(8, self.version)
         writer.repeated(7, self.questions)
-        writer.plain(6, self.isAutomatic)
-        writer.plain(5, self.isPublic)
+        writer.plain(6, self.aiApproved)
+        writer.plain(5, self.public)
         writer.plain(4, self.language)
         writer.plain(3, self.text)
         writer.plain(2, self.title)
-        writer.plain(1, self.name)
+        writer.plain(1, self.slug)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.name = try reader.plain(1)
+        self.slug = try reader.plain(1)
         self.title = try reader.plain(2)
         self.text = try reader.plain(3)
         self.language = try reader.plain(4)
-        self.isPublic = try reader.plain(5)
-        self.isAutomatic = try reader.plain(6)
+        self.public = try reader.plain(5)
+        self.aiApproved = try reader.plain(6)
         self.questions = try reader.repeated(7)
         self.version = try reader.plain(8)
-        self.changedBy = try reader.plain(9)
-        self.changedByName = try reader.plain(10)
-        self.changedAtMs = try reader.plain(11)
+        self.updatedBy = try reader.plain(9)
+        self.updatedByName = try reader.plain(10)
+        self.updatedAtMs = try reader.plain(11)
         self.questionCount = try reader.plain(12)
         self.textBytes = try reader.plain(13)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "title", 3: "text", 4: "language", 5: "is_public", 6: "is_automatic", 7: "questions", 8: "version", 9: "changed_by", 10: "changed_by_name", 11: "changed_at", 12: "question_count", 13: "text_bytes"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "slug", 2: "title", 3: "text", 4: "language", 5: "public", 6: "ai_approved", 7: "questions", 8: "version", 9: "updated_by", 10: "updated_by_name", 11: "updated_at", 12: "question_count", 13: "text_bytes"] }
 }
 
 /// A request for one article.
 public struct GetArticleRequest: Hashable, Sendable, CallMessage {
     /// The article's name. Required.
-    public var name: String = ""
+    public var slug: String = ""
     /// The version to read, or 0 for the current one. The 20 versions before the current one are kept.
     public var version: UInt64 = 0
 
@@ -82,22 +82,22 @@ public struct GetArticleRequest: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(2, self.version)
-        writer.plain(1, self.name)
+        writer.plain(1, self.slug)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.name = try reader.plain(1)
+        self.slug = try reader.plain(1)
         self.version = try reader.plain(2)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "version"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "slug", 2: "version"] }
 }
 
 /// A request for the list of articles.
 public struct ListArticlesRequest: Hashable, Sendable, CallMessage {
     /// Lists only the articles that have all these words, or parts of words, in their name, title, text
     /// or example questions. Letter case and accents are ignored. Only the first 8 words count.
-    public var words: String = ""
+    public var query: String = ""
     /// The page size, from 1 to 500. The default is 100.
     public var pageSize: UInt32 = 0
     /// The previous page's `next_page_token`. Leave it out for the first page.
@@ -108,16 +108,16 @@ public struct ListArticlesRequest: Hashable, Sendable, CallMessage {
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(3, self.pageToken)
         writer.plain(2, self.pageSize)
-        writer.plain(1, self.words)
+        writer.plain(1, self.query)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.words = try reader.plain(1)
+        self.query = try reader.plain(1)
         self.pageSize = try reader.plain(2)
         self.pageToken = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "words", 2: "page_size", 3: "page_token"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "query", 2: "page_size", 3: "page_token"] }
 }
 
 /// A page of articles.
@@ -149,7 +149,7 @@ public struct ListArticlesResponse: Hashable, Sendable, CallMessage {
 /// A request for the versions of an article.
 public struct ArticleVersionsRequest: Hashable, Sendable, CallMessage {
     /// The article's name. Required.
-    public var name: String = ""
+    public var slug: String = ""
     /// The most versions on the page, from 1 to 500. The default is 100.
     public var pageSize: UInt32 = 0
     /// The `next_page_token` of the previous page.
@@ -160,16 +160,16 @@ public struct ArticleVersionsRequest: Hashable, Sendable, CallMessage {
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(3, self.pageToken)
         writer.plain(2, self.pageSize)
-        writer.plain(1, self.name)
+        writer.plain(1, self.slug)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.name = try reader.plain(1)
+        self.slug = try reader.plain(1)
         self.pageSize = try reader.plain(2)
         self.pageToken = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "page_size", 3: "page_token"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "slug", 2: "page_size", 3: "page_token"] }
 }
 
 /// The versions of an article.
@@ -262,7 +262,7 @@ public struct AddQuestionRequest: Hashable, Sendable, CallMessage {
     /// Makes retries safe. See CreateRequest.idempotency_key.
     public var idempotencyKey: String = ""
     /// The article's name. Required.
-    public var name: String = ""
+    public var slug: String = ""
     /// The question. Erasing a customer does not change articles, so it must hold no personal data.
     public var question: String = ""
 
@@ -270,17 +270,17 @@ public struct AddQuestionRequest: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(3, self.question)
-        writer.plain(2, self.name)
+        writer.plain(2, self.slug)
         writer.plain(1, self.idempotencyKey)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.idempotencyKey = try reader.plain(1)
-        self.name = try reader.plain(2)
+        self.slug = try reader.plain(2)
         self.question = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "name", 3: "question"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "slug", 3: "question"] }
 }
 
 /// The result of a change to an article.
@@ -301,12 +301,12 @@ public struct ArticleReceipt: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "version"] }
 }
 
-/// The methods of `casecluster.v1.Knowledge`.
-package enum KnowledgeMethods {
-    package static let get = ProtocolMethod<GetArticleRequest, Article>(path: "/casecluster.v1.Knowledge/Get")
-    package static let list = ProtocolMethod<ListArticlesRequest, ListArticlesResponse>(path: "/casecluster.v1.Knowledge/List")
-    package static let versions = ProtocolMethod<ArticleVersionsRequest, ArticleVersionsResponse>(path: "/casecluster.v1.Knowledge/Versions")
-    package static let put = ProtocolMethod<PutArticleRequest, ArticleReceipt>(path: "/casecluster.v1.Knowledge/Put")
-    package static let addQuestion = ProtocolMethod<AddQuestionRequest, ArticleReceipt>(path: "/casecluster.v1.Knowledge/AddQuestion")
-    package static let remove = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Knowledge/Remove")
+/// The methods of `casecluster.v1.Articles`.
+package enum ArticlesMethods {
+    package static let get = ProtocolMethod<GetArticleRequest, Article>(path: "/casecluster.v1.Articles/Get")
+    package static let list = ProtocolMethod<ListArticlesRequest, ListArticlesResponse>(path: "/casecluster.v1.Articles/List")
+    package static let versions = ProtocolMethod<ArticleVersionsRequest, ArticleVersionsResponse>(path: "/casecluster.v1.Articles/Versions")
+    package static let put = ProtocolMethod<PutArticleRequest, ArticleReceipt>(path: "/casecluster.v1.Articles/Put")
+    package static let addQuestion = ProtocolMethod<AddQuestionRequest, ArticleReceipt>(path: "/casecluster.v1.Articles/AddQuestion")
+    package static let remove = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Articles/Remove")
 }

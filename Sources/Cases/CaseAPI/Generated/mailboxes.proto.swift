@@ -5,15 +5,15 @@ import Primitives
 /// A connected mailbox.
 public struct Mailbox: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
-        internal var address: String = ""
+        internal var email: String = ""
         internal var queue: String = ""
         internal var imap: String = ""
         internal var smtp: String = ""
         internal var user: String = ""
         internal var provider: String = ""
         internal var connectedAtMs: Int64 = 0
-        internal var problem: String = ""
-        internal var takesTags: Bool = false
+        internal var error: String = ""
+        internal var plusAddressing: Bool = false
         internal var smtpUser: String = ""
         internal var usesRelay: Bool = false
         internal var imports: String = ""
@@ -26,27 +26,27 @@ public struct Mailbox: Hashable, Sendable, CallMessage, CustomReflectable {
             writer.plain(12, self.imports)
             writer.plain(11, self.usesRelay)
             writer.plain(10, self.smtpUser)
-            writer.plain(9, self.takesTags)
-            writer.plain(8, self.problem)
+            writer.plain(9, self.plusAddressing)
+            writer.plain(8, self.error)
             writer.plain(7, self.connectedAtMs)
             writer.plain(6, self.provider)
             writer.plain(5, self.user)
             writer.plain(4, self.smtp)
             writer.plain(3, self.imap)
             writer.plain(2, self.queue)
-            writer.plain(1, self.address)
+            writer.plain(1, self.email)
         }
 
         internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-            self.address = try reader.plain(1)
+            self.email = try reader.plain(1)
             self.queue = try reader.plain(2)
             self.imap = try reader.plain(3)
             self.smtp = try reader.plain(4)
             self.user = try reader.plain(5)
             self.provider = try reader.plain(6)
             self.connectedAtMs = try reader.plain(7)
-            self.problem = try reader.plain(8)
-            self.takesTags = try reader.plain(9)
+            self.error = try reader.plain(8)
+            self.plusAddressing = try reader.plain(9)
             self.smtpUser = try reader.plain(10)
             self.usesRelay = try reader.plain(11)
             self.imports = try reader.plain(12)
@@ -57,9 +57,9 @@ public struct Mailbox: Hashable, Sendable, CallMessage, CustomReflectable {
     var box: Box<Fields>
 
     /// The mailbox's mail address. Required.
-    public var address: String {
-        get { box.value.address }
-        _modify { Box.makeUnique(&box); yield &box.value.address }
+    public var email: String {
+        get { box.value.email }
+        _modify { Box.makeUnique(&box); yield &box.value.email }
     }
     /// The queue that receives the mailbox's mail. Empty selects the queue that already lists the
     /// address, or the default queue if none does.
@@ -96,15 +96,15 @@ public struct Mailbox: Hashable, Sendable, CallMessage, CustomReflectable {
     }
     /// The reasons why the mailbox cannot read, send or keep copies, in the server's own words. Empty
     /// if all of that works. Output only.
-    public var problem: String {
-        get { box.value.problem }
-        _modify { Box.makeUnique(&box); yield &box.value.problem }
+    public var error: String {
+        get { box.value.error }
+        _modify { Box.makeUnique(&box); yield &box.value.error }
     }
     /// True if a test mail showed that the mailbox receives mail sent to `name+tag@domain`. Output
     /// only.
-    public var takesTags: Bool {
-        get { box.value.takesTags }
-        _modify { Box.makeUnique(&box); yield &box.value.takesTags }
+    public var plusAddressing: Bool {
+        get { box.value.plusAddressing }
+        _modify { Box.makeUnique(&box); yield &box.value.plusAddressing }
     }
     /// The user name for sending, if it is not `user`. With OAuth, this person signs in. A shared
     /// mailbox at Microsoft needs it.
@@ -112,7 +112,7 @@ public struct Mailbox: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.smtpUser }
         _modify { Box.makeUnique(&box); yield &box.value.smtpUser }
     }
-    /// True if email leaves through the cluster's `mail-relay` and not through `smtp`.
+    /// True if email leaves through the cluster's `email-relay` and not through `smtp`.
     public var usesRelay: Bool {
         get { box.value.usesRelay }
         _modify { Box.makeUnique(&box); yield &box.value.usesRelay }
@@ -142,7 +142,7 @@ public struct Mailbox: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "address", 2: "queue", 3: "imap", 4: "smtp", 5: "user", 6: "provider", 7: "connected_at", 8: "problem", 9: "takes_tags", 10: "smtp_user", 11: "uses_relay", 12: "imports", 13: "inbox"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "email", 2: "queue", 3: "imap", 4: "smtp", 5: "user", 6: "provider", 7: "connected_at", 8: "error", 9: "plus_addressing", 10: "smtp_user", 11: "uses_relay", 12: "imports", 13: "inbox"] }
 }
 
 /// The number of emails that each value of `Mailbox.imports` selects.
@@ -174,7 +174,7 @@ public struct InboxCounts: Hashable, Sendable, CallMessage {
 /// The admin's choice about the emails that were in an inbox when it was connected.
 public struct ImportMailboxRequest: Hashable, Sendable, CallMessage {
     /// The mailbox. Required.
-    public var address: String = ""
+    public var email: String = ""
     /// See `Mailbox.imports`. Required.
     public var imports: String = ""
 
@@ -182,19 +182,19 @@ public struct ImportMailboxRequest: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(2, self.imports)
-        writer.plain(1, self.address)
+        writer.plain(1, self.email)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.address = try reader.plain(1)
+        self.email = try reader.plain(1)
         self.imports = try reader.plain(2)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "address", 2: "imports"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "email", 2: "imports"] }
 }
 
 /// An OAuth 2 provider, and the application that the admin registered there.
-public struct MailProvider: Hashable, Sendable, ProtoMessage {
+public struct EmailProvider: Hashable, Sendable, ProtoMessage {
     /// The provider's name. Required. `google` and `microsoft` are predefined and need only a client
     /// ID and secret.
     public var name: String
@@ -292,7 +292,7 @@ public struct ListMailboxesResponse: Hashable, Sendable, CallMessage {
 /// A page of OAuth providers.
 public struct ListProvidersResponse: Hashable, Sendable, CallMessage {
     /// Sorted by name.
-    public var providers: [MailProvider] = []
+    public var providers: [EmailProvider] = []
     /// The `page_token` of the next page. Null on the last page.
     public var nextPageToken: String = ""
     /// The directory version at which the page was read.
@@ -401,7 +401,7 @@ public struct AuthorizeRequest: Hashable, Sendable, CallMessage {
 /// A provider to store.
 public struct PutProviderRequest: Hashable, Sendable, CallMessage {
     /// The provider's settings. Required.
-    public var provider: MailProvider = .init()
+    public var provider: EmailProvider = .init()
     /// The application's secret.
     public var clientSecret: String = ""
     /// If true, the call fails with the kind `exists` if the name is taken.
@@ -420,7 +420,7 @@ public struct PutProviderRequest: Hashable, Sendable, CallMessage {
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        if let value: MailProvider = try reader.optional(1) { self.provider = value }
+        if let value: EmailProvider = try reader.optional(1) { self.provider = value }
         self.clientSecret = try reader.plain(2)
         self.createOnly = try reader.plain(3)
         self.renameFrom = try reader.plain(4)
@@ -432,7 +432,7 @@ public struct PutProviderRequest: Hashable, Sendable, CallMessage {
 /// A request to send a test mail from a mailbox to itself. The mail creates a case when it arrives.
 public struct TestMailboxRequest: Hashable, Sendable, CallMessage {
     /// The mailbox. Required.
-    public var address: String = ""
+    public var email: String = ""
     /// The address to use as the customer of the resulting case. An agent's reply is sent there.
     /// Required.
     public var replyTo: String = ""
@@ -444,16 +444,16 @@ public struct TestMailboxRequest: Hashable, Sendable, CallMessage {
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(3, self.key)
         writer.plain(2, self.replyTo)
-        writer.plain(1, self.address)
+        writer.plain(1, self.email)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.address = try reader.plain(1)
+        self.email = try reader.plain(1)
         self.replyTo = try reader.plain(2)
         self.key = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "address", 2: "reply_to", 3: "key"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "email", 2: "reply_to", 3: "key"] }
 }
 
 /// The progress of a test mail.
@@ -461,7 +461,7 @@ public struct TestMailboxResponse: Hashable, Sendable, CallMessage {
     /// The steps that have succeeded, in order.
     public var steps: [TestStep] = []
     /// Why the next step failed; empty if none did.
-    public var problem: String = ""
+    public var error: String = ""
     /// The test has ended.
     public var done: Bool = false
 
@@ -469,23 +469,23 @@ public struct TestMailboxResponse: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(3, self.done)
-        writer.plain(2, self.problem)
+        writer.plain(2, self.error)
         writer.repeated(1, self.steps)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.steps = try reader.repeated(1)
-        self.problem = try reader.plain(2)
+        self.error = try reader.plain(2)
         self.done = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "steps", 2: "problem", 3: "done"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "steps", 2: "error", 3: "done"] }
 }
 
 /// One step of a test mail.
 public struct TestStep: Hashable, Sendable, CallMessage {
     /// The step's name: `signed-in`, `sent`, `arrived`, `tags`, `no-tags` or `case`.
-    public var name: String = ""
+    public var step: String = ""
     /// Time since the test began.
     public var milliseconds: UInt32 = 0
 
@@ -493,15 +493,15 @@ public struct TestStep: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(2, self.milliseconds)
-        writer.plain(1, self.name)
+        writer.plain(1, self.step)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.name = try reader.plain(1)
+        self.step = try reader.plain(1)
         self.milliseconds = try reader.plain(2)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "milliseconds"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "step", 2: "milliseconds"] }
 }
 
 /// The methods of `casecluster.v1.Mailboxes`.

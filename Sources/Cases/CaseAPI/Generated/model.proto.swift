@@ -6,13 +6,13 @@ import Primitives
 public enum CaseStatus: UInt8, ProtoEnumeration {
     public typealias RawValue = UInt8
 
-    /// The case waits in a queue for an owner.
+    /// The case waits in a queue for an assignee.
     case new = 1
-    /// The case was escalated and has no owner until a human takes it.
+    /// The case was escalated and has no assignee until a human takes it.
     case escalated = 2
-    /// The case has an owner who has not started work yet.
+    /// The case has an assignee who has not started work yet.
     case assigned = 3
-    /// The owner is working on the case.
+    /// The assignee is working on the case.
     case open = 4
     /// On hold for internal input.
     case parked = 5
@@ -44,7 +44,7 @@ public enum CaseStatus: UInt8, ProtoEnumeration {
     }
 }
 
-/// The role in which a principal acts.
+/// The role in which a user acts.
 public enum Role: UInt8, ProtoEnumeration {
     public typealias RawValue = UInt8
 
@@ -59,7 +59,7 @@ public enum Role: UInt8, ProtoEnumeration {
     /// A program that handles incoming cases. It never makes the final decision.
     case aiAgent = 5
     /// Manages the cluster and its directory, but has no access to cases: the role of a node's
-    /// `admin.token` and of scripts. People get `Principal.admin` in addition to their role instead.
+    /// `admin.token` and of scripts. People get `User.admin` in addition to their role instead.
     case admin = 6
     /// The role in which the cluster itself acts, for example when a timer fires. No token ever has
     /// this role.
@@ -90,17 +90,17 @@ public enum ListOrder: UInt8, ProtoEnumeration {
     public typealias RawValue = UInt8
 
     /// Newest first.
-    case createdDescending = 1
+    case newest = 1
     /// Oldest first.
-    case created = 2
+    case oldest = 2
     /// The order in which a queue is served: by priority, then `Case.turn`, then waiting time.
     case queue = 3
     /// Most recently changed first.
-    case changedDescending = 4
+    case updated = 4
     /// Earliest reply or solution deadline first. Cases without a deadline are omitted.
     case due = 5
     /// Active cases, newest first, followed by ended cases, most recently ended first.
-    case liveFirst = 6
+    case activeFirst = 6
     /// By `Case.stage`. Within a stage, urgent cases come first, then the earliest `Case.ranked_at`, the
     /// highest priority and the oldest case. The last stage has the most recently changed case first.
     /// Staff only.
@@ -108,12 +108,12 @@ public enum ListOrder: UInt8, ProtoEnumeration {
 
     public var label: String {
         switch self {
-        case .createdDescending: "created-descending"
-        case .created: "created"
+        case .newest: "newest"
+        case .oldest: "oldest"
         case .queue: "queue"
-        case .changedDescending: "changed-descending"
+        case .updated: "updated"
         case .due: "due"
-        case .liveFirst: "live-first"
+        case .activeFirst: "active-first"
         case .work: "work"
         }
     }
@@ -168,9 +168,9 @@ public enum WorkStage: UInt8, ProtoEnumeration {
 
     /// The case is new or escalated.
     case unassigned = 1
-    /// The customer waits for the owner's reply.
+    /// The customer waits for the assignee's reply.
     case toAnswer = 2
-    /// The owner must accept the case before the offer expires.
+    /// The assignee must accept the case before the offer expires.
     case offered = 3
     /// The customer has had a reply, and the case is still open.
     case toFollowUp = 4
@@ -203,7 +203,7 @@ public enum CaseChannel: UInt8, ProtoEnumeration {
     /// Web chat.
     case chat = 2
     /// Telephone.
-    case call = 3
+    case phone = 3
     /// A call of this API, also by staff who create a case in the desk.
     case api = 4
     /// The contact form of a widget, or the form on the customer's own page.
@@ -213,7 +213,7 @@ public enum CaseChannel: UInt8, ProtoEnumeration {
         switch self {
         case .email: "email"
         case .chat: "chat"
-        case .call: "call"
+        case .phone: "phone"
         case .api: "api"
         case .webForm: "web-form"
         }
@@ -291,7 +291,7 @@ public enum HandOverReason: UInt8, ProtoEnumeration {
     /// The customer of a chat went on by email, or on their page.
     case emailReply = 7
     /// The customer stayed silent for two minutes.
-    case silence = 8
+    case noReply = 8
     /// The customer said that the answer did not help.
     case rejected = 9
     /// The AI agent was switched off, or could not work.
@@ -301,7 +301,7 @@ public enum HandOverReason: UInt8, ProtoEnumeration {
     /// Any other reason, or none was given.
     case other = 13
     /// The AI agent did not answer in time.
-    case late = 15
+    case timeout = 15
     /// The chat's visitor left.
     case left = 17
 
@@ -313,12 +313,12 @@ public enum HandOverReason: UInt8, ProtoEnumeration {
         case .noMatch: "no-match"
         case .triedTwice: "tried-twice"
         case .emailReply: "email-reply"
-        case .silence: "silence"
+        case .noReply: "no-reply"
         case .rejected: "rejected"
         case .unavailable: "unavailable"
         case .takenOver: "taken-over"
         case .other: "other"
-        case .late: "late"
+        case .timeout: "timeout"
         case .left: "left"
         }
     }
@@ -339,14 +339,14 @@ public enum SenderKind: UInt8, ProtoEnumeration {
     /// replies.
     case participant = 3
     /// An automated sender. Its mails are stored as notes and never change the status.
-    case machine = 4
+    case automated = 4
 
     public var label: String {
         switch self {
         case .other: "other"
         case .customer: "customer"
         case .participant: "participant"
-        case .machine: "machine"
+        case .automated: "automated"
         }
     }
 }
@@ -359,8 +359,8 @@ public enum HoldReason: UInt8, ProtoEnumeration {
     case cancelled = 1
     /// The customer or a third party wrote or called.
     case newMessage = 2
-    /// The case got another owner, or returned to a queue.
-    case newOwner = 3
+    /// The case got another assignee, or returned to a queue.
+    case newAssignee = 3
     /// Staff sent another reply.
     case otherReply = 4
     /// The case got another customer or email address.
@@ -382,7 +382,7 @@ public enum HoldReason: UInt8, ProtoEnumeration {
         switch self {
         case .cancelled: "cancelled"
         case .newMessage: "new-message"
-        case .newOwner: "new-owner"
+        case .newAssignee: "new-assignee"
         case .otherReply: "other-reply"
         case .newRecipient: "new-recipient"
         case .caseEnded: "case-ended"
@@ -406,14 +406,14 @@ public enum ReplyState: UInt8, ProtoEnumeration {
     /// The reply was not seen, and went into an email.
     case emailed = 3
     /// The reply was not seen, and there is no address. It is emailed when one is added.
-    case noAddress = 4
+    case noEmail = 4
 
     public var label: String {
         switch self {
         case .sent: "sent"
         case .seen: "seen"
         case .emailed: "emailed"
-        case .noAddress: "no-address"
+        case .noEmail: "no-email"
         }
     }
 }
@@ -469,33 +469,33 @@ public enum Scoring: UInt8, ProtoEnumeration {
     public typealias RawValue = UInt8
 
     /// By the pieces of words that question and article share. It needs no model.
-    case pieces = 1
+    case lexical = 1
     /// The mean of the score by pieces and the cosine of the embeddings.
-    case mixed = 2
+    case hybrid = 2
 
     public var label: String {
         switch self {
-        case .pieces: "pieces"
-        case .mixed: "mixed"
+        case .lexical: "lexical"
+        case .hybrid: "hybrid"
         }
     }
 }
 
 /// The reason why supervisors are alerted about a case.
-public enum HelpReason: UInt8, ProtoEnumeration {
+public enum AlertReason: UInt8, ProtoEnumeration {
     public typealias RawValue = UInt8
 
     /// The deadline for a reply has passed.
-    case answerLate = 1
+    case responseOverdue = 1
     /// The deadline for a solution has passed.
-    case solutionLate = 2
+    case resolutionOverdue = 2
     /// The case is urgent.
     case urgent = 3
 
     public var label: String {
         switch self {
-        case .answerLate: "answer-late"
-        case .solutionLate: "solution-late"
+        case .responseOverdue: "response-overdue"
+        case .resolutionOverdue: "resolution-overdue"
         case .urgent: "urgent"
         }
     }
@@ -508,12 +508,12 @@ public enum EntryKind: UInt8, ProtoEnumeration {
     /// The case was created. The text is the first message.
     case created = 1
     /// A public comment.
-    case comment = 2
+    case reply = 2
     /// An internal note. Staff only.
     case note = 3
     /// The status changed.
     case status = 4
-    /// The owner or the queue changed, or an offer was declined.
+    /// The assignee or the queue changed, or an offer was declined.
     case assignment = 5
     /// A field, tag or link changed. If `field` is `triggers`, the text instead names the triggers that
     /// acted on the new case, one on each line, for staff only.
@@ -521,7 +521,7 @@ public enum EntryKind: UInt8, ProtoEnumeration {
     /// A mail, chat or call was attached to the case.
     case interaction = 7
     /// The survey was answered.
-    case survey = 8
+    case rating = 8
     /// Content was erased.
     case erased = 9
     /// The outcome of the email of the entry `entry` to the recipient `to`. The text is the reason for
@@ -543,13 +543,13 @@ public enum EntryKind: UInt8, ProtoEnumeration {
     public var label: String {
         switch self {
         case .created: "created"
-        case .comment: "comment"
+        case .reply: "reply"
         case .note: "note"
         case .status: "status"
         case .assignment: "assignment"
         case .field: "field"
         case .interaction: "interaction"
-        case .survey: "survey"
+        case .rating: "rating"
         case .erased: "erased"
         case .delivery: "delivery"
         case .draft: "draft"
@@ -627,49 +627,49 @@ public struct NamedValue: Hashable, Sendable, ProtoMessage {
 public struct Requester: Hashable, Sendable, ProtoMessage {
     /// The customer's identity: a name from the directory, or a URI that starts with `mailto:`, `tel:`
     /// or `visitor:`.
-    public var principal: PrincipalID
+    public var identity: UserID
     /// The name that the customer gave. May be empty.
     public var name: String
     /// The mail address for replies. May be empty.
-    public var address: String
+    public var email: String
     /// The phone number in E.164 format. May be empty.
     public var phone: String
 
     public init(
-        principal: PrincipalID = PrincipalID(""),
+        identity: UserID = UserID(""),
         name: String = "",
-        address: String = "",
+        email: String = "",
         phone: String = ""
     ) {
-        self.principal = principal
+        self.identity = identity
         self.name = name
-        self.address = address
+        self.email = email
         self.phone = phone
     }
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(4, self.phone)
-        writer.plain(3, self.address)
+        writer.plain(3, self.email)
         writer.plain(2, self.name)
-        writer.plain(1, self.principal)
+        writer.plain(1, self.identity)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.principal = try reader.plain(1)
+        self.identity = try reader.plain(1)
         self.name = try reader.plain(2)
-        self.address = try reader.plain(3)
+        self.email = try reader.plain(3)
         self.phone = try reader.plain(4)
     }
 
     public static func == (left: Self, right: Self) -> Bool {
-        guard left.principal == right.principal else { return false }
+        guard left.identity == right.identity else { return false }
         guard left.name.hasSameBytes(as: right.name) else { return false }
-        guard left.address.hasSameBytes(as: right.address) else { return false }
+        guard left.email.hasSameBytes(as: right.email) else { return false }
         guard left.phone.hasSameBytes(as: right.phone) else { return false }
         return true
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "principal", 2: "name", 3: "address", 4: "phone"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "identity", 2: "name", 3: "email", 4: "phone"] }
 }
 
 /// The origin of a case that began in a widget's chat or web form.
@@ -754,7 +754,7 @@ public struct CaseLink: Hashable, Sendable, CallMessage {
     /// The relation between the cases.
     public var kind: LinkKind?
     /// The other case's id, 13 characters. A request may give its number instead.
-    package var caseIDText: String = ""
+    package var idText: String = ""
     /// If the linked case was created from a message of this case, this is the number of that
     /// message's history entry. Otherwise 0. Output only.
     public var entry: UInt64 = 0
@@ -766,30 +766,30 @@ public struct CaseLink: Hashable, Sendable, CallMessage {
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(330, self.number)
         writer.plain(3, self.entry)
-        writer.plain(2, self.caseIDText)
+        writer.plain(2, self.idText)
         writer.optional(1, self.kind)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.kind = try reader.known(1)
-        self.caseIDText = try reader.plain(2)
+        self.idText = try reader.plain(2)
         self.entry = try reader.plain(3)
         self.number = try reader.plain(330)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "kind", 2: "case_id", 3: "entry", 330: "number"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "kind", 2: "id", 3: "entry", 330: "number"] }
 
     /// The other case's id, 13 characters. A request may give its number instead.
-    public var caseID: CaseID {
-        get { CaseID(caseIDText) ?? .zero }
-        set { caseIDText = newValue.description }
+    public var id: CaseID {
+        get { CaseID(idText) ?? .zero }
+        set { idText = newValue.description }
     }
 }
 
 /// The author, reason and target of an escalation. Shown to staff only.
 public struct Escalation: Hashable, Sendable, ProtoMessage {
-    /// The principal who escalated the case.
-    public var by: PrincipalID
+    /// The user who escalated the case.
+    public var author: UserID
     /// The reason for the escalation.
     public var reason: String
     /// The target of the escalation.
@@ -798,12 +798,12 @@ public struct Escalation: Hashable, Sendable, ProtoMessage {
     public var cause: HandOverReason?
 
     public init(
-        by: PrincipalID,
+        author: UserID,
         reason: String = "",
         target: EscalationTarget,
         cause: HandOverReason? = nil
     ) {
-        self.by = by
+        self.author = author
         self.reason = reason
         self.target = target
         self.cause = cause
@@ -813,42 +813,42 @@ public struct Escalation: Hashable, Sendable, ProtoMessage {
         writer.optional(190, self.cause)
         writer.plain(3, self.target)
         writer.plain(2, self.reason)
-        writer.plain(1, self.by)
+        writer.plain(1, self.author)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.by = try reader.plain(1)
+        self.author = try reader.plain(1)
         self.reason = try reader.plain(2)
         self.target = try reader.plain(3)
         self.cause = try reader.optional(190)
     }
 
     public static func == (left: Self, right: Self) -> Bool {
-        guard left.by == right.by else { return false }
+        guard left.author == right.author else { return false }
         guard left.reason.hasSameBytes(as: right.reason) else { return false }
         guard left.target == right.target else { return false }
         guard left.cause == right.cause else { return false }
         return true
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "by", 2: "reason", 3: "target", 190: "cause"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "author", 2: "reason", 3: "target", 190: "cause"] }
 }
 
 /// An article, as it was when a reply named it.
 public struct ArticleReference: Hashable, Sendable, ProtoMessage {
     /// The article's ID.
-    public var id: String
+    public var slug: String
     /// The title. Empty unless the article was public. The server fills it in.
     public var title: String
     /// The article's version. Staff only.
     public var version: UInt64
 
     public init(
-        id: String = "",
+        slug: String = "",
         title: String = "",
         version: UInt64 = 0
     ) {
-        self.id = id
+        self.slug = slug
         self.title = title
         self.version = version
     }
@@ -856,23 +856,23 @@ public struct ArticleReference: Hashable, Sendable, ProtoMessage {
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(3, self.version)
         writer.plain(2, self.title)
-        writer.plain(1, self.id)
+        writer.plain(1, self.slug)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.id = try reader.plain(1)
+        self.slug = try reader.plain(1)
         self.title = try reader.plain(2)
         self.version = try reader.plain(3)
     }
 
     public static func == (left: Self, right: Self) -> Bool {
-        guard left.id.hasSameBytes(as: right.id) else { return false }
+        guard left.slug.hasSameBytes(as: right.slug) else { return false }
         guard left.title.hasSameBytes(as: right.title) else { return false }
         guard left.version == right.version else { return false }
         return true
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "title", 3: "version"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "slug", 2: "title", 3: "version"] }
 }
 
 /// The part that articles had in a reply. Customers get only the IDs and titles of the public
@@ -970,7 +970,7 @@ public enum EscalationTarget: Hashable, Sendable, ProtoMessage {
 }
 
 /// The external party that a pending case waits for.
-public struct ExternalWait: Hashable, Sendable, CallMessage {
+public struct ThirdPartyWait: Hashable, Sendable, CallMessage {
     /// Identifies the external party, by address if one is known.
     public var party: String = ""
     /// The reason for waiting. Shown to staff only.
@@ -992,7 +992,7 @@ public struct ExternalWait: Hashable, Sendable, CallMessage {
 }
 
 /// The requester's rating of a resolved or closed case. A case has at most one: the latest.
-public struct Survey: Hashable, Sendable, ProtoMessage {
+public struct SatisfactionRating: Hashable, Sendable, ProtoMessage {
     /// The rating, from 1 to 5.
     public var rating: UInt8
     /// An optional comment.
@@ -1028,70 +1028,70 @@ public struct Survey: Hashable, Sendable, ProtoMessage {
 /// A sender's mail address, with the role that staff gave that sender on a case.
 public struct Sender: Hashable, Sendable, ProtoMessage {
     /// The address, without a display name.
-    public var address: String
+    public var email: String
     /// The sender's role in the case.
     public var kind: SenderKind
 
     public init(
-        address: String = "",
+        email: String = "",
         kind: SenderKind
     ) {
-        self.address = address
+        self.email = email
         self.kind = kind
     }
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(2, self.kind)
-        writer.plain(1, self.address)
+        writer.plain(1, self.email)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.address = try reader.plain(1)
+        self.email = try reader.plain(1)
         self.kind = try reader.plain(2)
     }
 
     public static func == (left: Self, right: Self) -> Bool {
-        guard left.address.hasSameBytes(as: right.address) else { return false }
+        guard left.email.hasSameBytes(as: right.email) else { return false }
         guard left.kind == right.kind else { return false }
         return true
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "address", 2: "kind"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "email", 2: "kind"] }
 }
 
 /// A reviewer's or supervisor's assessment of a conversation. Customers never see it, and it does
 /// not affect the workflow.
 public struct Review: Hashable, Sendable, ProtoMessage {
     /// 1 (poor) to 5 (excellent).
-    public var mark: UInt32
+    public var rating: UInt32
     /// At most 4,096 bytes; may be empty.
-    public var remarks: String
+    public var comment: String
 
     public init(
-        mark: UInt32 = 0,
-        remarks: String = ""
+        rating: UInt32 = 0,
+        comment: String = ""
     ) {
-        self.mark = mark
-        self.remarks = remarks
+        self.rating = rating
+        self.comment = comment
     }
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(2, self.remarks)
-        writer.plain(1, self.mark)
+        writer.plain(2, self.comment)
+        writer.plain(1, self.rating)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.mark = try reader.plain(1)
-        self.remarks = try reader.plain(2)
+        self.rating = try reader.plain(1)
+        self.comment = try reader.plain(2)
     }
 
     public static func == (left: Self, right: Self) -> Bool {
-        guard left.mark == right.mark else { return false }
-        guard left.remarks.hasSameBytes(as: right.remarks) else { return false }
+        guard left.rating == right.rating else { return false }
+        guard left.comment.hasSameBytes(as: right.comment) else { return false }
         return true
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "mark", 2: "remarks"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "rating", 2: "comment"] }
 }
 
 /// One case, without its history.
@@ -1108,7 +1108,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var channelInfo: [NamedValue] = []
         internal var createdAtMs: Int64 = 0
         internal var updatedAtMs: Int64 = 0
-        internal var owner: String = ""
+        internal var assignee: String = ""
         internal var queue: String = ""
         internal var team: String = ""
         internal var priority: Priority?
@@ -1117,36 +1117,36 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var links: [CaseLink] = []
         internal var escalation: Escalation?
         internal var parkedReason: String = ""
-        internal var externalWait: ExternalWait?
-        internal var waitsForCustomer: Bool = false
+        internal var thirdPartyWait: ThirdPartyWait?
+        internal var waitingOnCustomer: Bool = false
         internal var resolvedAtMs: Int64 = 0
-        internal var dueAtMs: Int64 = 0
+        internal var nextTimerAtMs: Int64 = 0
         internal var closedAtMs: Int64 = 0
         internal var archivedAtMs: Int64 = 0
         internal var reopenCount: UInt32 = 0
-        internal var survey: Survey?
+        internal var satisfactionRating: SatisfactionRating?
         internal var entryCount: UInt64 = 0
         internal var firstResponseAtMs: Int64 = 0
-        internal var deliveries: [PendingDelivery] = []
+        internal var deliveries: [Delivery] = []
         internal var lastMessage: LastMessage?
         internal var actions: [String] = []
-        internal var answersTo: String = ""
-        internal var noWay: Bool = false
-        internal var unread: Bool = false
-        internal var copies: [String] = []
-        internal var answerDueMs: Int64 = 0
-        internal var solutionDueMs: Int64 = 0
+        internal var replyTo: String = ""
+        internal var unreachable: Bool = false
+        internal var hasUnreadFeedback: Bool = false
+        internal var cc: [String] = []
+        internal var responseDueAtMs: Int64 = 0
+        internal var resolutionDueAtMs: Int64 = 0
         internal var rankedAtMs: Int64 = 0
         internal var queuedAtMs: Int64 = 0
         internal var turn: UInt32 = 0
-        internal var helpCalls: [SupervisorAlert] = []
+        internal var alerts: [SupervisorAlert] = []
         internal var draft: Draft?
-        internal var noAnswer: Bool = false
+        internal var replyTimedOut: Bool = false
         internal var isRejected: Bool = false
         internal var senders: [Sender] = []
         internal var review: Review?
         internal var stage: WorkStage?
-        internal var ownerName: String = ""
+        internal var assigneeName: String = ""
         internal var isSample: Bool = false
         internal var spam: Spam?
         internal var visitor: Visitor?
@@ -1179,34 +1179,34 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
             writer.optional(90, self.visitor)
             writer.optional(81, self.spam)
             writer.plain(80, self.isSample)
-            writer.plain(71, self.ownerName)
+            writer.plain(71, self.assigneeName)
             writer.optional(70, self.stage)
             writer.optional(56, self.review)
             writer.repeated(55, self.senders)
-            writer.repeated(54, self.helpCalls)
-            writer.plain(50, self.noAnswer)
-            writer.plain(46, self.unread)
-            writer.plain(45, self.noWay)
-            writer.repeated(44, self.copies)
+            writer.repeated(54, self.alerts)
+            writer.plain(50, self.replyTimedOut)
+            writer.plain(46, self.hasUnreadFeedback)
+            writer.plain(45, self.unreachable)
+            writer.repeated(44, self.cc)
             writer.plain(42, self.turn)
             writer.optional(41, self.draft)
             writer.plain(40, self.queuedAtMs)
-            writer.plain(34, self.waitsForCustomer)
-            writer.plain(33, self.solutionDueMs)
-            writer.plain(32, self.answerDueMs)
-            writer.plain(31, self.answersTo)
+            writer.plain(34, self.waitingOnCustomer)
+            writer.plain(33, self.resolutionDueAtMs)
+            writer.plain(32, self.responseDueAtMs)
+            writer.plain(31, self.replyTo)
             writer.repeated(30, self.actions)
             writer.optional(29, self.lastMessage)
             writer.repeated(28, self.deliveries)
             writer.plain(27, self.firstResponseAtMs)
             writer.plain(26, self.entryCount)
-            writer.optional(25, self.survey)
+            writer.optional(25, self.satisfactionRating)
             writer.plain(24, self.reopenCount)
             writer.plain(23, self.archivedAtMs)
             writer.plain(22, self.closedAtMs)
-            writer.plain(21, self.dueAtMs)
+            writer.plain(21, self.nextTimerAtMs)
             writer.plain(20, self.resolvedAtMs)
-            writer.optional(19, self.externalWait)
+            writer.optional(19, self.thirdPartyWait)
             writer.plain(18, self.parkedReason)
             writer.optional(17, self.escalation)
             writer.repeated(16, self.links)
@@ -1215,7 +1215,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
             writer.optional(13, self.priority)
             writer.plain(12, self.team)
             writer.plain(11, self.queue)
-            writer.plain(10, self.owner)
+            writer.plain(10, self.assignee)
             writer.plain(9, self.updatedAtMs)
             writer.plain(8, self.createdAtMs)
             writer.repeated(7, self.channelInfo)
@@ -1237,7 +1237,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
             self.channelInfo = try reader.repeated(7)
             self.createdAtMs = try reader.plain(8)
             self.updatedAtMs = try reader.plain(9)
-            self.owner = try reader.plain(10)
+            self.assignee = try reader.plain(10)
             self.queue = try reader.plain(11)
             self.team = try reader.plain(12)
             self.priority = try reader.known(13)
@@ -1246,34 +1246,34 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
             self.links = try reader.repeated(16)
             self.escalation = try reader.known(17)
             self.parkedReason = try reader.plain(18)
-            self.externalWait = try reader.optional(19)
+            self.thirdPartyWait = try reader.optional(19)
             self.resolvedAtMs = try reader.plain(20)
-            self.dueAtMs = try reader.plain(21)
+            self.nextTimerAtMs = try reader.plain(21)
             self.closedAtMs = try reader.plain(22)
             self.archivedAtMs = try reader.plain(23)
             self.reopenCount = try reader.plain(24)
-            self.survey = try reader.optional(25)
+            self.satisfactionRating = try reader.optional(25)
             self.entryCount = try reader.plain(26)
             self.firstResponseAtMs = try reader.plain(27)
             self.deliveries = try reader.repeated(28)
             self.lastMessage = try reader.optional(29)
             self.actions = try reader.repeated(30)
-            self.answersTo = try reader.plain(31)
-            self.answerDueMs = try reader.plain(32)
-            self.solutionDueMs = try reader.plain(33)
-            self.waitsForCustomer = try reader.plain(34)
+            self.replyTo = try reader.plain(31)
+            self.responseDueAtMs = try reader.plain(32)
+            self.resolutionDueAtMs = try reader.plain(33)
+            self.waitingOnCustomer = try reader.plain(34)
             self.queuedAtMs = try reader.plain(40)
             self.draft = try reader.optional(41)
             self.turn = try reader.plain(42)
-            self.copies = try reader.repeated(44)
-            self.noWay = try reader.plain(45)
-            self.unread = try reader.plain(46)
-            self.noAnswer = try reader.plain(50)
-            self.helpCalls = try reader.repeated(54)
+            self.cc = try reader.repeated(44)
+            self.unreachable = try reader.plain(45)
+            self.hasUnreadFeedback = try reader.plain(46)
+            self.replyTimedOut = try reader.plain(50)
+            self.alerts = try reader.repeated(54)
             self.senders = try reader.allKnown(55)
             self.review = try reader.optional(56)
             self.stage = try reader.known(70)
-            self.ownerName = try reader.plain(71)
+            self.assigneeName = try reader.plain(71)
             self.isSample = try reader.plain(80)
             self.spam = try reader.known(81)
             self.visitor = try reader.optional(90)
@@ -1355,9 +1355,9 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.updatedAtMs }
     }
     /// The responsible agent. Empty if there is none.
-    public var owner: String {
-        get { box.value.owner }
-        _modify { Box.makeUnique(&box); yield &box.value.owner }
+    public var assignee: String {
+        get { box.value.assignee }
+        _modify { Box.makeUnique(&box); yield &box.value.assignee }
     }
     /// The queue that the case belongs to.
     public var queue: String {
@@ -1400,14 +1400,14 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.parkedReason }
     }
     /// The external party that the case waits for, if any. Staff only.
-    public var externalWait: ExternalWait? {
-        get { box.value.externalWait }
-        _modify { Box.makeUnique(&box); yield &box.value.externalWait }
+    public var thirdPartyWait: ThirdPartyWait? {
+        get { box.value.thirdPartyWait }
+        _modify { Box.makeUnique(&box); yield &box.value.thirdPartyWait }
     }
     /// True if the case is pending and waits for the customer, not for an external party.
-    public var waitsForCustomer: Bool {
-        get { box.value.waitsForCustomer }
-        _modify { Box.makeUnique(&box); yield &box.value.waitsForCustomer }
+    public var waitingOnCustomer: Bool {
+        get { box.value.waitingOnCustomer }
+        _modify { Box.makeUnique(&box); yield &box.value.waitingOnCustomer }
     }
     /// The time at which the current solution was proposed, or 0 if there is none.
     package var resolvedAtMs: Int64 {
@@ -1417,9 +1417,9 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
     /// The time of the next automatic action, or 0 if none is scheduled. Depending on the status, the
     /// action closes the case, resumes it, withdraws its offer to an agent, or stops waiting for a
     /// reply.
-    package var dueAtMs: Int64 {
-        get { box.value.dueAtMs }
-        _modify { Box.makeUnique(&box); yield &box.value.dueAtMs }
+    package var nextTimerAtMs: Int64 {
+        get { box.value.nextTimerAtMs }
+        _modify { Box.makeUnique(&box); yield &box.value.nextTimerAtMs }
     }
     /// The time at which the case was closed, or 0.
     package var closedAtMs: Int64 {
@@ -1437,9 +1437,9 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.reopenCount }
     }
     /// The requester's latest rating, if any. They themselves don't get one from before a reopening.
-    public var survey: Survey? {
-        get { box.value.survey }
-        _modify { Box.makeUnique(&box); yield &box.value.survey }
+    public var satisfactionRating: SatisfactionRating? {
+        get { box.value.satisfactionRating }
+        _modify { Box.makeUnique(&box); yield &box.value.satisfactionRating }
     }
     /// The number of history entries.
     public var entryCount: UInt64 {
@@ -1452,7 +1452,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.firstResponseAtMs }
     }
     /// The replies that await mail delivery. Returned only by Get. Staff only.
-    public var deliveries: [PendingDelivery] {
+    public var deliveries: [Delivery] {
         get { box.value.deliveries }
         _modify { Box.makeUnique(&box); yield &box.value.deliveries }
     }
@@ -1462,45 +1462,45 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.lastMessage }
     }
     /// The actions that the caller may perform now, by their casectl names, such as "comment" or
-    /// "propose-solution". Returned only by Get.
+    /// "resolve". Returned only by Get.
     public var actions: [String] {
         get { box.value.actions }
         _modify { Box.makeUnique(&box); yield &box.value.actions }
     }
     /// The address that replies are mailed to. Empty if replies appear only on the customer's page.
     /// Returned only by Get. Staff only.
-    public var answersTo: String {
-        get { box.value.answersTo }
-        _modify { Box.makeUnique(&box); yield &box.value.answersTo }
+    public var replyTo: String {
+        get { box.value.replyTo }
+        _modify { Box.makeUnique(&box); yield &box.value.replyTo }
     }
     /// True if replies cannot reach the customer, who has neither a known mail address nor a customer
     /// page. Returned only by Get. Staff only.
-    public var noWay: Bool {
-        get { box.value.noWay }
-        _modify { Box.makeUnique(&box); yield &box.value.noWay }
+    public var unreachable: Bool {
+        get { box.value.unreachable }
+        _modify { Box.makeUnique(&box); yield &box.value.unreachable }
     }
     /// True if the customer added a comment when accepting the solution, and staff have not read it
     /// yet. Staff only.
-    public var unread: Bool {
-        get { box.value.unread }
-        _modify { Box.makeUnique(&box); yield &box.value.unread }
+    public var hasUnreadFeedback: Bool {
+        get { box.value.hasUnreadFeedback }
+        _modify { Box.makeUnique(&box); yield &box.value.hasUnreadFeedback }
     }
     /// The CC addresses for replies. Returned only by Get. Staff only.
-    public var copies: [String] {
-        get { box.value.copies }
-        _modify { Box.makeUnique(&box); yield &box.value.copies }
+    public var cc: [String] {
+        get { box.value.cc }
+        _modify { Box.makeUnique(&box); yield &box.value.cc }
     }
     /// The service-level deadline for the next reply. 0 if the customer awaits no reply or no service
     /// level applies. Staff only.
-    package var answerDueMs: Int64 {
-        get { box.value.answerDueMs }
-        _modify { Box.makeUnique(&box); yield &box.value.answerDueMs }
+    package var responseDueAtMs: Int64 {
+        get { box.value.responseDueAtMs }
+        _modify { Box.makeUnique(&box); yield &box.value.responseDueAtMs }
     }
     /// The service-level deadline for a solution. 0 if there is none, or while the case is parked or
     /// pending. Staff only.
-    package var solutionDueMs: Int64 {
-        get { box.value.solutionDueMs }
-        _modify { Box.makeUnique(&box); yield &box.value.solutionDueMs }
+    package var resolutionDueAtMs: Int64 {
+        get { box.value.resolutionDueAtMs }
+        _modify { Box.makeUnique(&box); yield &box.value.resolutionDueAtMs }
     }
     /// The time by which the work order sorts the case: its earliest deadline, or else the one that it
     /// would have with the SLA of the other cases. A chat that nobody has taken has a time long ago. It
@@ -1515,7 +1515,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.queuedAtMs }
     }
     /// The rank among waiting cases of equal priority; higher ranks are served first. The rank is 4 if
-    /// the case has an active supervisor alert, 3 if it returned from an absent owner, 2 if it is
+    /// the case has an active supervisor alert, 3 if it returned from an absent assignee, 2 if it is
     /// escalated, and 1 otherwise. Staff only.
     public var turn: UInt32 {
         get { box.value.turn }
@@ -1523,9 +1523,9 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
     }
     /// The active alerts to supervisors, oldest first. An alert ends when the awaited reply or
     /// solution is sent, or when a supervisor dismisses it. Staff only.
-    public var helpCalls: [SupervisorAlert] {
-        get { box.value.helpCalls }
-        _modify { Box.makeUnique(&box); yield &box.value.helpCalls }
+    public var alerts: [SupervisorAlert] {
+        get { box.value.alerts }
+        _modify { Box.makeUnique(&box); yield &box.value.alerts }
     }
     /// An AI agent's latest draft, if any. It is cleared when a reply is sent. Returned only by Get.
     /// Staff only.
@@ -1535,9 +1535,9 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
     }
     /// True if the case became active again because its wait for an answer timed out. The next message
     /// clears the flag. Staff only.
-    public var noAnswer: Bool {
-        get { box.value.noAnswer }
-        _modify { Box.makeUnique(&box); yield &box.value.noAnswer }
+    public var replyTimedOut: Bool {
+        get { box.value.replyTimedOut }
+        _modify { Box.makeUnique(&box); yield &box.value.replyTimedOut }
     }
     /// True if the customer's last message rejected the solution. Staff only.
     public var isRejected: Bool {
@@ -1560,10 +1560,10 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.stage }
         _modify { Box.makeUnique(&box); yield &box.value.stage }
     }
-    /// The owner's display name. Staff only.
-    public var ownerName: String {
-        get { box.value.ownerName }
-        _modify { Box.makeUnique(&box); yield &box.value.ownerName }
+    /// The assignee's display name. Staff only.
+    public var assigneeName: String {
+        get { box.value.assigneeName }
+        _modify { Box.makeUnique(&box); yield &box.value.assigneeName }
     }
     /// True for a case that Intake.AddSamples made. Its emails count as delivered, but never leave.
     /// Staff only.
@@ -1644,7 +1644,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 330: "number", 420: "url", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 34: "waits_for_customer", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 320: "ranked_at", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 50: "no_answer", 310: "is_rejected", 55: "senders", 56: "review", 70: "stage", 71: "owner_name", 80: "is_sample", 81: "spam", 90: "visitor", 95: "chat", 105: "call", 106: "call_count", 107: "needs_call_back", 140: "is_merged", 150: "scheduled_reply", 340: "is_unverified", 240: "mentions", 440: "external_id"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 330: "number", 420: "url", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "assignee", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "third_party_wait", 34: "waiting_on_customer", 20: "resolved_at", 21: "next_timer_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "satisfaction_rating", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "reply_to", 45: "unreachable", 46: "has_unread_feedback", 44: "cc", 32: "response_due_at", 33: "resolution_due_at", 320: "ranked_at", 40: "queued_at", 42: "turn", 54: "alerts", 41: "draft", 50: "reply_timed_out", 310: "is_rejected", 55: "senders", 56: "review", 70: "stage", 71: "assignee_name", 80: "is_sample", 81: "spam", 90: "visitor", 95: "chat", 105: "call", 106: "call_count", 107: "needs_call_back", 140: "is_merged", 150: "scheduled_reply", 340: "is_unverified", 240: "mentions", 440: "external_id"] }
 
     /// 12 characters of Crockford base 32 and a check character.
     public var id: CaseID {
@@ -1665,36 +1665,36 @@ public struct Mention: Hashable, Sendable, CallMessage {
     /// The mentioned person.
     public var name: String = ""
     /// The note's author.
-    public var by: String = ""
+    public var author: String = ""
     /// The number of the note's history entry.
     public var entry: UInt64 = 0
     /// The time of the note.
-    package var atMs: Int64 = 0
+    package var createdAtMs: Int64 = 0
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(4, self.atMs)
+        writer.plain(4, self.createdAtMs)
         writer.plain(3, self.entry)
-        writer.plain(2, self.by)
+        writer.plain(2, self.author)
         writer.plain(1, self.name)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.name = try reader.plain(1)
-        self.by = try reader.plain(2)
+        self.author = try reader.plain(2)
         self.entry = try reader.plain(3)
-        self.atMs = try reader.plain(4)
+        self.createdAtMs = try reader.plain(4)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "by", 3: "entry", 4: "at"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "author", 3: "entry", 4: "created_at"] }
 }
 
 /// A reply that is sent later. A case has at most one.
 public struct ScheduledReply: Hashable, Sendable, CallMessage {
     /// The number of the history entry that holds the reply.
     public var entry: UInt64 = 0
-    /// The principal who wrote the reply, and in whose name it is sent.
+    /// The user who wrote the reply, and in whose name it is sent.
     public var author: String = ""
     /// The time at which the reply is sent, or would have been.
     package var sendAtMs: Int64 = 0
@@ -1708,7 +1708,7 @@ public struct ScheduledReply: Hashable, Sendable, CallMessage {
     public var keepOpen: Bool = false
     /// The text, the attachments, and the Cc and Bcc recipients. Returned only by Get, and not to AI
     /// agents.
-    public var message: CaseEntry?
+    public var message: Entry?
 
     public init() {}
 
@@ -1750,12 +1750,12 @@ public struct LiveChat: Hashable, Sendable, CallMessage {
     /// Staff only.
     public var hasLeft: Bool = false
     /// True if unseen replies have an email address to go to. Returned only by Get.
-    public var hasAddress: Bool = false
+    public var hasEmail: Bool = false
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(340, self.hasAddress)
+        writer.plain(340, self.hasEmail)
         writer.plain(4, self.hasLeft)
         writer.plain(3, self.seenThrough)
         writer.plain(2, self.isLive)
@@ -1767,10 +1767,10 @@ public struct LiveChat: Hashable, Sendable, CallMessage {
         self.isLive = try reader.plain(2)
         self.seenThrough = try reader.plain(3)
         self.hasLeft = try reader.plain(4)
-        self.hasAddress = try reader.plain(340)
+        self.hasEmail = try reader.plain(340)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "widget", 2: "is_live", 3: "seen_through", 4: "has_left", 340: "has_address"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "widget", 2: "is_live", 3: "seen_through", 4: "has_left", 340: "has_email"] }
 }
 
 /// A phone call, as a phone system has reported it.
@@ -1827,7 +1827,7 @@ public struct PhoneCall: Hashable, Sendable, CallMessage {
 /// An automatic alert that asks supervisors to help with a case.
 public struct SupervisorAlert: Hashable, Sendable, CallMessage {
     /// The reason for the alert.
-    public var reason: HelpReason?
+    public var reason: AlertReason?
     /// The time at which the alert was raised.
     package var sinceMs: Int64 = 0
 
@@ -1850,39 +1850,39 @@ public struct SupervisorAlert: Hashable, Sendable, CallMessage {
 public struct Draft: Hashable, Sendable, CallMessage {
     /// The suggested reply, in Markdown.
     public var text: String = ""
-    /// The principal who wrote the draft.
-    public var by: String = ""
+    /// The user who wrote the draft.
+    public var author: String = ""
     /// The time at which the draft was written.
-    package var atMs: Int64 = 0
+    package var createdAtMs: Int64 = 0
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(3, self.atMs)
-        writer.plain(2, self.by)
+        writer.plain(3, self.createdAtMs)
+        writer.plain(2, self.author)
         writer.plain(1, self.text)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.text = try reader.plain(1)
-        self.by = try reader.plain(2)
-        self.atMs = try reader.plain(3)
+        self.author = try reader.plain(2)
+        self.createdAtMs = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "text", 2: "by", 3: "at"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "text", 2: "author", 3: "created_at"] }
 }
 
 /// The last public message of a case.
 public struct LastMessage: Hashable, Sendable, CallMessage {
     /// The start of the message without markup, as one line of at most 160 bytes.
     public var text: String = ""
-    /// The author, usually as a principal name. A third party appears by mail address, and staff in a
+    /// The author, usually as a user name. A third party appears by mail address, and staff in a
     /// chat appear by chat name. Empty if staff recorded the message on the customer's behalf.
     public var from: String = ""
     /// True if the message counts as coming from the customer rather than from staff.
-    public var customers: Bool = false
+    public var fromCustomer: Bool = false
     /// The time of the message.
-    package var atMs: Int64 = 0
+    package var createdAtMs: Int64 = 0
     /// The display name of a member of staff; empty for customers.
     public var fromName: String = ""
 
@@ -1890,8 +1890,8 @@ public struct LastMessage: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(5, self.fromName)
-        writer.plain(4, self.atMs)
-        writer.plain(3, self.customers)
+        writer.plain(4, self.createdAtMs)
+        writer.plain(3, self.fromCustomer)
         writer.plain(2, self.from)
         writer.plain(1, self.text)
     }
@@ -1899,56 +1899,56 @@ public struct LastMessage: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.text = try reader.plain(1)
         self.from = try reader.plain(2)
-        self.customers = try reader.plain(3)
-        self.atMs = try reader.plain(4)
+        self.fromCustomer = try reader.plain(3)
+        self.createdAtMs = try reader.plain(4)
         self.fromName = try reader.plain(5)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "text", 2: "from", 3: "customers", 4: "at", 5: "from_name"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "text", 2: "from", 3: "from_customer", 4: "created_at", 5: "from_name"] }
 }
 
 /// A mail to the customer that has not been delivered yet.
-public struct PendingDelivery: Hashable, Sendable, CallMessage {
+public struct Delivery: Hashable, Sendable, CallMessage {
     /// The number of the entry that the email holds.
     public var entry: UInt64 = 0
     /// The number of delivery attempts so far.
-    public var tries: UInt32 = 0
+    public var attempts: UInt32 = 0
     /// The time of the next attempt.
     package var nextAtMs: Int64 = 0
     /// The reason why the last attempt failed. Empty before the first attempt and while an attempt is
     /// in flight.
-    public var problem: String = ""
+    public var error: String = ""
     /// The case that the mail belongs to.
     package var caseIDText: String = ""
     /// When the text was written.
     package var sinceMs: Int64 = 0
     /// 0 for the mail to the customer. Otherwise the recipient's position among the Cc addresses and
     /// then the Bcc addresses, starting at 1.
-    public var copy: UInt32 = 0
+    public var recipient: UInt32 = 0
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(7, self.copy)
+        writer.plain(7, self.recipient)
         writer.plain(6, self.sinceMs)
         writer.plain(5, self.caseIDText)
-        writer.plain(4, self.problem)
+        writer.plain(4, self.error)
         writer.plain(3, self.nextAtMs)
-        writer.plain(2, self.tries)
+        writer.plain(2, self.attempts)
         writer.plain(1, self.entry)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.entry = try reader.plain(1)
-        self.tries = try reader.plain(2)
+        self.attempts = try reader.plain(2)
         self.nextAtMs = try reader.plain(3)
-        self.problem = try reader.plain(4)
+        self.error = try reader.plain(4)
         self.caseIDText = try reader.plain(5)
         self.sinceMs = try reader.plain(6)
-        self.copy = try reader.plain(7)
+        self.recipient = try reader.plain(7)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "entry", 2: "tries", 3: "next_at", 4: "problem", 5: "case_id", 6: "since", 7: "copy"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "entry", 2: "attempts", 3: "next_at", 4: "error", 5: "case_id", 6: "since", 7: "recipient"] }
 
     /// The case that the mail belongs to.
     public var caseID: CaseID {
@@ -1962,9 +1962,9 @@ public struct Attachment: Hashable, Sendable, ProtoMessage {
     /// The file name given by the sender.
     public var fileName: String
     /// A media type.
-    public var mediaType: String
+    public var contentType: String
     /// Size in bytes.
-    public var byteCount: UInt64
+    public var size: UInt64
     /// SHA-256 of the bytes, 32 bytes.
     public var sha256: SHA256Digest
     /// True if a supervisor has removed the file. Its name is then "[redacted]", and its size 0. The item
@@ -1976,15 +1976,15 @@ public struct Attachment: Hashable, Sendable, ProtoMessage {
 
     public init(
         fileName: String = "",
-        mediaType: String = "",
-        byteCount: UInt64 = 0,
+        contentType: String = "",
+        size: UInt64 = 0,
         sha256: SHA256Digest,
         isRedacted: Bool = false,
         url: String = ""
     ) {
         self.fileName = fileName
-        self.mediaType = mediaType
-        self.byteCount = byteCount
+        self.contentType = contentType
+        self.size = size
         self.sha256 = sha256
         self.isRedacted = isRedacted
         self.url = url
@@ -1994,15 +1994,15 @@ public struct Attachment: Hashable, Sendable, ProtoMessage {
         writer.plain(420, self.url)
         writer.plain(145, self.isRedacted)
         writer.plain(4, self.sha256)
-        writer.plain(3, self.byteCount)
-        writer.plain(2, self.mediaType)
+        writer.plain(3, self.size)
+        writer.plain(2, self.contentType)
         writer.plain(1, self.fileName)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.fileName = try reader.plain(1)
-        self.mediaType = try reader.plain(2)
-        self.byteCount = try reader.plain(3)
+        self.contentType = try reader.plain(2)
+        self.size = try reader.plain(3)
         self.sha256 = try reader.plain(4)
         self.isRedacted = try reader.plain(145)
         self.url = try reader.plain(420)
@@ -2010,15 +2010,15 @@ public struct Attachment: Hashable, Sendable, ProtoMessage {
 
     public static func == (left: Self, right: Self) -> Bool {
         guard left.fileName.hasSameBytes(as: right.fileName) else { return false }
-        guard left.mediaType.hasSameBytes(as: right.mediaType) else { return false }
-        guard left.byteCount == right.byteCount else { return false }
+        guard left.contentType.hasSameBytes(as: right.contentType) else { return false }
+        guard left.size == right.size else { return false }
         guard left.sha256 == right.sha256 else { return false }
         guard left.isRedacted == right.isRedacted else { return false }
         guard left.url.hasSameBytes(as: right.url) else { return false }
         return true
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "file_name", 2: "media_type", 3: "byte_count", 4: "sha256", 145: "is_redacted", 420: "url"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "file_name", 2: "content_type", 3: "size", 4: "sha256", 145: "is_redacted", 420: "url"] }
 }
 
 /// The person or program that wrote a message or made a change.
@@ -2058,16 +2058,16 @@ public struct Author: Hashable, Sendable, CallMessage {
 }
 
 /// One item of a case's history.
-public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
+public struct Entry: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var number: UInt64 = 0
         internal var version: UInt64 = 0
         internal var kind: EntryKind?
-        internal var atMs: Int64 = 0
+        internal var createdAtMs: Int64 = 0
         internal var author: Author = .init()
         internal var role: Role?
         internal var action: String = ""
-        internal var staffOnly: Bool = false
+        internal var `internal`: Bool = false
         internal var text: String = ""
         internal var plainText: String?
         internal var field: String = ""
@@ -2086,8 +2086,8 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var mentioned: [String] = []
         internal var notMentioned: [String] = []
         internal var interaction: [NamedValue] = []
-        internal var hasRaw: Bool = false
-        internal var chat: [ChatLine] = []
+        internal var hasOriginalEmail: Bool = false
+        internal var chat: [ChatMessage] = []
         internal var html: String = ""
         internal var arrivedAtMs: Int64 = 0
         internal var replyState: ReplyState?
@@ -2128,17 +2128,17 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
             writer.plain(28, self.arrivedAtMs)
             writer.plain(27, self.html)
             writer.repeated(26, self.chat)
-            writer.plain(15, self.hasRaw)
+            writer.plain(15, self.hasOriginalEmail)
             writer.repeated(14, self.interaction)
             writer.repeated(13, self.attachments)
             writer.plain(12, self.newValue)
             writer.plain(11, self.oldValue)
             writer.plain(10, self.field)
             writer.plain(9, self.text)
-            writer.plain(8, self.staffOnly)
+            writer.plain(8, self.internal)
             writer.plain(7, self.action)
             writer.optional(6, self.role)
-            writer.plain(4, self.atMs)
+            writer.plain(4, self.createdAtMs)
             writer.optional(3, self.kind)
             writer.plain(2, self.version)
             writer.plain(1, self.number)
@@ -2148,17 +2148,17 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
             self.number = try reader.plain(1)
             self.version = try reader.plain(2)
             self.kind = try reader.known(3)
-            self.atMs = try reader.plain(4)
+            self.createdAtMs = try reader.plain(4)
             self.role = try reader.known(6)
             self.action = try reader.plain(7)
-            self.staffOnly = try reader.plain(8)
+            self.internal = try reader.plain(8)
             self.text = try reader.plain(9)
             self.field = try reader.plain(10)
             self.oldValue = try reader.plain(11)
             self.newValue = try reader.plain(12)
             self.attachments = try reader.repeated(13)
             self.interaction = try reader.repeated(14)
-            self.hasRaw = try reader.plain(15)
+            self.hasOriginalEmail = try reader.plain(15)
             self.chat = try reader.repeated(26)
             self.html = try reader.plain(27)
             self.arrivedAtMs = try reader.plain(28)
@@ -2206,9 +2206,9 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.kind }
     }
     /// The time of the entry, by the shard's clock.
-    package var atMs: Int64 {
-        get { box.value.atMs }
-        _modify { Box.makeUnique(&box); yield &box.value.atMs }
+    package var createdAtMs: Int64 {
+        get { box.value.createdAtMs }
+        _modify { Box.makeUnique(&box); yield &box.value.createdAtMs }
     }
     /// The person or program that wrote the message or made the change.
     public var author: Author {
@@ -2227,9 +2227,9 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.action }
     }
     /// True if only staff may read the entry.
-    public var staffOnly: Bool {
-        get { box.value.staffOnly }
-        _modify { Box.makeUnique(&box); yield &box.value.staffOnly }
+    public var `internal`: Bool {
+        get { box.value.internal }
+        _modify { Box.makeUnique(&box); yield &box.value.internal }
     }
     /// The message text, or the reason for the action. The help desk's own replies and notes are
     /// Markdown, in which `![words](attachment:NAME)` shows the picture NAME of `attachments`.
@@ -2329,12 +2329,12 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.interaction }
     }
     /// The raw message can be fetched with GetRaw.
-    public var hasRaw: Bool {
-        get { box.value.hasRaw }
-        _modify { Box.makeUnique(&box); yield &box.value.hasRaw }
+    public var hasOriginalEmail: Bool {
+        get { box.value.hasOriginalEmail }
+        _modify { Box.makeUnique(&box); yield &box.value.hasOriginalEmail }
     }
     /// The individual lines of a chat. `text` holds the same chat as a transcript.
-    public var chat: [ChatLine] {
+    public var chat: [ChatMessage] {
         get { box.value.chat }
         _modify { Box.makeUnique(&box); yield &box.value.chat }
     }
@@ -2409,13 +2409,13 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "version", 3: "kind", 4: "at", 420: "author", 6: "role", 7: "action", 8: "staff_only", 9: "text", 205: "plain_text", 10: "field", 11: "old_value", 12: "new_value", 421: "entry", 422: "attachment", 13: "attachments", 423: "channel", 424: "message_id", 425: "to", 426: "cc", 427: "bcc", 428: "sender_verified", 429: "is_reply", 430: "mentioned", 431: "not_mentioned", 14: "interaction", 15: "has_raw", 26: "chat", 27: "html", 28: "arrived_at", 95: "reply_state", 105: "call", 145: "is_redacted", 190: "articles", 340: "is_unverified", 191: "hand_over", 330: "other_number", 440: "via", 441: "via_name"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "version", 3: "kind", 4: "created_at", 420: "author", 6: "role", 7: "action", 8: "internal", 9: "text", 205: "plain_text", 10: "field", 11: "old_value", 12: "new_value", 421: "entry", 422: "attachment", 13: "attachments", 423: "channel", 424: "message_id", 425: "to", 426: "cc", 427: "bcc", 428: "sender_verified", 429: "is_reply", 430: "mentioned", 431: "not_mentioned", 14: "interaction", 15: "has_original_email", 26: "chat", 27: "html", 28: "arrived_at", 95: "reply_state", 105: "call", 145: "is_redacted", 190: "articles", 340: "is_unverified", 191: "hand_over", 330: "other_number", 440: "via", 441: "via_name"] }
 }
 
 /// A line of a chat.
-public struct ChatLine: Hashable, Sendable, CallMessage {
+public struct ChatMessage: Hashable, Sendable, CallMessage {
     /// The time of the line.
-    package var atMs: Int64 = 0
+    package var createdAtMs: Int64 = 0
     /// The speaker's name in the chat.
     public var name: String = ""
     /// The speaker's role: ROLE_REQUESTER, ROLE_AGENT, or ROLE_AI_AGENT if the speaker is a program.
@@ -2429,32 +2429,32 @@ public struct ChatLine: Hashable, Sendable, CallMessage {
         writer.plain(4, self.text)
         writer.optional(3, self.role)
         writer.plain(2, self.name)
-        writer.plain(1, self.atMs)
+        writer.plain(1, self.createdAtMs)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.atMs = try reader.plain(1)
+        self.createdAtMs = try reader.plain(1)
         self.name = try reader.plain(2)
         self.role = try reader.known(3)
         self.text = try reader.plain(4)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "at", 2: "name", 3: "role", 4: "text"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "created_at", 2: "name", 3: "role", 4: "text"] }
 }
 
 /// The result of an accepted command.
 public struct Receipt: Hashable, Sendable, CallMessage {
     /// The case.
-    package var caseIDText: String = ""
+    package var idText: String = ""
     /// The case's version after the command.
     public var version: UInt64 = 0
     /// The case's status after the command. The Swift client reads a status that is newer than itself
     /// as open.
     public var statusIfKnown: CaseStatus?
-    /// The case's owner after the command. Empty if there is none.
-    public var owner: String = ""
+    /// The case's assignee after the command. Empty if there is none.
+    public var assignee: String = ""
     /// The time of the command, by the shard's clock.
-    package var atMs: Int64 = 0
+    package var createdAtMs: Int64 = 0
     /// The key under which this result is stored. The caller provided it, or the server generated it.
     public var idempotencyKey: String = ""
     /// The people whom a note names with @, but who may not read the case. They were not notified.
@@ -2478,19 +2478,19 @@ public struct Receipt: Hashable, Sendable, CallMessage {
         writer.plain(8, self.unblockedSender)
         writer.plain(7, self.blockedSender)
         writer.plain(6, self.idempotencyKey)
-        writer.plain(5, self.atMs)
-        writer.plain(4, self.owner)
+        writer.plain(5, self.createdAtMs)
+        writer.plain(4, self.assignee)
         writer.optional(3, self.statusIfKnown)
         writer.plain(2, self.version)
-        writer.plain(1, self.caseIDText)
+        writer.plain(1, self.idText)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.caseIDText = try reader.plain(1)
+        self.idText = try reader.plain(1)
         self.version = try reader.plain(2)
         self.statusIfKnown = try reader.known(3)
-        self.owner = try reader.plain(4)
-        self.atMs = try reader.plain(5)
+        self.assignee = try reader.plain(4)
+        self.createdAtMs = try reader.plain(5)
         self.idempotencyKey = try reader.plain(6)
         self.blockedSender = try reader.plain(7)
         self.unblockedSender = try reader.plain(8)
@@ -2499,12 +2499,12 @@ public struct Receipt: Hashable, Sendable, CallMessage {
         self.unchanged = try reader.plain(460)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "version", 3: "status", 4: "owner", 5: "at", 6: "idempotency_key", 240: "not_mentioned", 7: "blocked_sender", 8: "unblocked_sender", 460: "unchanged", 330: "number"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "status", 4: "assignee", 5: "created_at", 6: "idempotency_key", 240: "not_mentioned", 7: "blocked_sender", 8: "unblocked_sender", 460: "unchanged", 330: "number"] }
 
     /// The case.
-    public var caseID: CaseID {
-        get { CaseID(caseIDText) ?? .zero }
-        set { caseIDText = newValue.description }
+    public var id: CaseID {
+        get { CaseID(idText) ?? .zero }
+        set { idText = newValue.description }
     }
 
     /// The case's status after the command. The Swift client reads a status that is newer than itself

@@ -26,7 +26,7 @@ public enum ReportInterval: UInt8, ProtoEnumeration {
 }
 
 /// A dimension that statistics can be grouped by.
-public enum StatisticsDimension: UInt8, ProtoEnumeration {
+public enum Dimension: UInt8, ProtoEnumeration {
     public typealias RawValue = UInt8
 
     /// The case's queue.
@@ -65,7 +65,7 @@ public enum ReportCount: UInt8, ProtoEnumeration {
     case reopened = 4
     /// `resolved_by_ai`.
     case resolvedByAI = 5
-    /// `solved_at_once`.
+    /// `first_contact_resolutions`.
     case firstContact = 6
     /// The cases behind `first_answer`.
     case firstResponses = 7
@@ -157,7 +157,7 @@ public struct ReportRequest: Hashable, Sendable, CallMessage {
     /// weeks for up to 182, and else months. A series by hour covers at most 31 days.
     public var interval: ReportInterval?
     /// The dimension of the breakdown. If unset, the report has none.
-    public var by: StatisticsDimension?
+    public var groupBy: Dimension?
     /// Counts only this queue, unless empty. All filters apply together, and to the whole report.
     public var queue: String = ""
     /// Counts only this team, unless empty.
@@ -170,7 +170,7 @@ public struct ReportRequest: Hashable, Sendable, CallMessage {
     public var tag: String = ""
     /// In place of `by`: breaks each point of the series down by all of these dimensions. The series
     /// may then have at most 750 points.
-    public var seriesBy: [StatisticsDimension] = []
+    public var seriesBy: [Dimension] = []
 
     public init() {}
 
@@ -181,7 +181,7 @@ public struct ReportRequest: Hashable, Sendable, CallMessage {
         writer.plain(8, self.agent)
         writer.plain(7, self.team)
         writer.plain(6, self.queue)
-        writer.optional(5, self.by)
+        writer.optional(5, self.groupBy)
         writer.optional(4, self.interval)
         writer.plain(3, self.days)
         writer.plain(2, self.lastDay)
@@ -193,7 +193,7 @@ public struct ReportRequest: Hashable, Sendable, CallMessage {
         self.lastDay = try reader.plain(2)
         self.days = try reader.plain(3)
         self.interval = try reader.known(4)
-        self.by = try reader.known(5)
+        self.groupBy = try reader.known(5)
         self.queue = try reader.plain(6)
         self.team = try reader.plain(7)
         self.agent = try reader.plain(8)
@@ -202,7 +202,7 @@ public struct ReportRequest: Hashable, Sendable, CallMessage {
         self.seriesBy = try reader.repeated(11)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "first_day", 2: "last_day", 3: "days", 4: "interval", 5: "by", 6: "queue", 7: "team", 8: "agent", 9: "channel", 10: "tag", 11: "series_by"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "first_day", 2: "last_day", 3: "days", 4: "interval", 5: "group_by", 6: "queue", 7: "team", 8: "agent", 9: "channel", 10: "tag", 11: "series_by"] }
 }
 
 /// The statistics of a period.
@@ -212,21 +212,21 @@ public struct CaseReport: Hashable, Sendable, CallMessage {
     /// The period's last day.
     public var lastDay: String = ""
     /// The name of the cluster's time zone.
-    public var zone: String = ""
+    public var timeZone: String = ""
     /// The length of each point of `series`.
     public var interval: ReportInterval?
     /// The whole period. Its `waiting`, `open` and `pending` are the backlog at the period's end.
-    public var total: Statistics = .init()
+    public var total: Metrics = .init()
     /// One point for each interval, also for an empty one, oldest first. The period may cut the first
     /// and the last one short. The backlog of each point gives the backlog trend.
-    public var series: [Statistics] = []
+    public var series: [Metrics] = []
     /// The whole period for each value of the request's `by` that has any data, sorted by name.
     /// With `series_by`: a row for each point and combination, oldest first. At most 10,000 rows.
-    public var groups: [Statistics] = []
+    public var groups: [Metrics] = []
     /// The cases created in each hour of the week: 168 numbers, beginning with Monday 00:00.
     public var busiestHours: [UInt64] = []
     /// The present backlog, whatever the period: only `waiting`, `open` and `pending` are set.
-    public var now: Statistics = .init()
+    public var now: Metrics = .init()
 
     public init() {}
 
@@ -237,7 +237,7 @@ public struct CaseReport: Hashable, Sendable, CallMessage {
         writer.repeated(6, self.series)
         writer.unlessEmpty(5, self.total)
         writer.optional(4, self.interval)
-        writer.plain(3, self.zone)
+        writer.plain(3, self.timeZone)
         writer.plain(2, self.lastDay)
         writer.plain(1, self.firstDay)
     }
@@ -245,21 +245,21 @@ public struct CaseReport: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.firstDay = try reader.plain(1)
         self.lastDay = try reader.plain(2)
-        self.zone = try reader.plain(3)
+        self.timeZone = try reader.plain(3)
         self.interval = try reader.known(4)
-        if let value: Statistics = try reader.optional(5) { self.total = value }
+        if let value: Metrics = try reader.optional(5) { self.total = value }
         self.series = try reader.repeated(6)
         self.groups = try reader.repeated(7)
         self.busiestHours = try reader.repeated(8)
-        if let value: Statistics = try reader.optional(9) { self.now = value }
+        if let value: Metrics = try reader.optional(9) { self.now = value }
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "first_day", 2: "last_day", 3: "zone", 4: "interval", 5: "total", 6: "series", 7: "groups", 8: "busiest_hours", 9: "now"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "first_day", 2: "last_day", 3: "time_zone", 4: "interval", 5: "total", 6: "series", 7: "groups", 8: "busiest_hours", 9: "now"] }
 }
 
 /// The statistics of one interval or group. Cases are counted, not events: the guide's page
 /// on reports has the definitions.
-public struct Statistics: Hashable, Sendable, CallMessage, CustomReflectable {
+public struct Metrics: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var day: String = ""
         internal var queue: String = ""
@@ -270,17 +270,17 @@ public struct Statistics: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var resolved: UInt64 = 0
         internal var closed: UInt64 = 0
         internal var reopened: UInt64 = 0
-        internal var solvedAtOnce: UInt64 = 0
-        internal var surveys: UInt64 = 0
-        internal var ratings: UInt64 = 0
-        internal var firstAnswer: Durations = .init()
-        internal var solution: Durations = .init()
-        internal var promised: UInt64 = 0
-        internal var inTime: UInt64 = 0
-        internal var waiting: UInt64 = 0
+        internal var firstContactResolutions: UInt64 = 0
+        internal var ratingCount: UInt64 = 0
+        internal var ratingSum: UInt64 = 0
+        internal var firstResponseTime: Durations = .init()
+        internal var resolutionTime: Durations = .init()
+        internal var slaTargets: UInt64 = 0
+        internal var slaMet: UInt64 = 0
+        internal var unassigned: UInt64 = 0
         internal var open: UInt64 = 0
         internal var pending: UInt64 = 0
-        internal var thanks: UInt64 = 0
+        internal var noReplyNeeded: UInt64 = 0
         internal var resolvedByAI: UInt64 = 0
         internal var tag: String = ""
         internal var hour: UInt32 = 0
@@ -288,34 +288,34 @@ public struct Statistics: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var replies: UInt64 = 0
         internal var missedCalls: UInt64 = 0
         internal var reviews: UInt64 = 0
-        internal var reviewRatings: UInt64 = 0
-        internal var firstAnswerBusiness: Durations = .init()
-        internal var solutionBusiness: Durations = .init()
+        internal var reviewRatingSum: UInt64 = 0
+        internal var firstResponseBusinessTime: Durations = .init()
+        internal var resolutionBusinessTime: Durations = .init()
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
             writer.plain(190, self.resolvedByAI)
-            writer.unlessEmpty(29, self.solutionBusiness)
-            writer.unlessEmpty(28, self.firstAnswerBusiness)
-            writer.plain(27, self.reviewRatings)
+            writer.unlessEmpty(29, self.resolutionBusinessTime)
+            writer.unlessEmpty(28, self.firstResponseBusinessTime)
+            writer.plain(27, self.reviewRatingSum)
             writer.plain(26, self.reviews)
             writer.plain(25, self.missedCalls)
             writer.plain(24, self.replies)
             writer.plain(23, self.satisfied)
             writer.plain(22, self.hour)
             writer.plain(21, self.tag)
-            writer.plain(20, self.thanks)
+            writer.plain(20, self.noReplyNeeded)
             writer.plain(19, self.pending)
             writer.plain(18, self.open)
-            writer.plain(17, self.waiting)
-            writer.plain(16, self.inTime)
-            writer.plain(15, self.promised)
-            writer.unlessEmpty(14, self.solution)
-            writer.unlessEmpty(13, self.firstAnswer)
-            writer.plain(12, self.ratings)
-            writer.plain(11, self.surveys)
-            writer.plain(10, self.solvedAtOnce)
+            writer.plain(17, self.unassigned)
+            writer.plain(16, self.slaMet)
+            writer.plain(15, self.slaTargets)
+            writer.unlessEmpty(14, self.resolutionTime)
+            writer.unlessEmpty(13, self.firstResponseTime)
+            writer.plain(12, self.ratingSum)
+            writer.plain(11, self.ratingCount)
+            writer.plain(10, self.firstContactResolutions)
             writer.plain(9, self.reopened)
             writer.plain(8, self.closed)
             writer.plain(7, self.resolved)
@@ -337,26 +337,26 @@ public struct Statistics: Hashable, Sendable, CallMessage, CustomReflectable {
             self.resolved = try reader.plain(7)
             self.closed = try reader.plain(8)
             self.reopened = try reader.plain(9)
-            self.solvedAtOnce = try reader.plain(10)
-            self.surveys = try reader.plain(11)
-            self.ratings = try reader.plain(12)
-            if let value: Durations = try reader.optional(13) { self.firstAnswer = value }
-            if let value: Durations = try reader.optional(14) { self.solution = value }
-            self.promised = try reader.plain(15)
-            self.inTime = try reader.plain(16)
-            self.waiting = try reader.plain(17)
+            self.firstContactResolutions = try reader.plain(10)
+            self.ratingCount = try reader.plain(11)
+            self.ratingSum = try reader.plain(12)
+            if let value: Durations = try reader.optional(13) { self.firstResponseTime = value }
+            if let value: Durations = try reader.optional(14) { self.resolutionTime = value }
+            self.slaTargets = try reader.plain(15)
+            self.slaMet = try reader.plain(16)
+            self.unassigned = try reader.plain(17)
             self.open = try reader.plain(18)
             self.pending = try reader.plain(19)
-            self.thanks = try reader.plain(20)
+            self.noReplyNeeded = try reader.plain(20)
             self.tag = try reader.plain(21)
             self.hour = try reader.plain(22)
             self.satisfied = try reader.plain(23)
             self.replies = try reader.plain(24)
             self.missedCalls = try reader.plain(25)
             self.reviews = try reader.plain(26)
-            self.reviewRatings = try reader.plain(27)
-            if let value: Durations = try reader.optional(28) { self.firstAnswerBusiness = value }
-            if let value: Durations = try reader.optional(29) { self.solutionBusiness = value }
+            self.reviewRatingSum = try reader.plain(27)
+            if let value: Durations = try reader.optional(28) { self.firstResponseBusinessTime = value }
+            if let value: Durations = try reader.optional(29) { self.resolutionBusinessTime = value }
             self.resolvedByAI = try reader.plain(190)
         }
     }
@@ -411,45 +411,45 @@ public struct Statistics: Hashable, Sendable, CallMessage, CustomReflectable {
     }
     /// The number of first-contact resolutions among `resolved`: without a transfer, a second question
     /// or a second staff reply. A call or a chat is one reply.
-    public var solvedAtOnce: UInt64 {
-        get { box.value.solvedAtOnce }
-        _modify { Box.makeUnique(&box); yield &box.value.solvedAtOnce }
+    public var firstContactResolutions: UInt64 {
+        get { box.value.firstContactResolutions }
+        _modify { Box.makeUnique(&box); yield &box.value.firstContactResolutions }
     }
     /// The number of cases that their customers rated. A changed rating counts once, when it was changed.
-    public var surveys: UInt64 {
-        get { box.value.surveys }
-        _modify { Box.makeUnique(&box); yield &box.value.surveys }
+    public var ratingCount: UInt64 {
+        get { box.value.ratingCount }
+        _modify { Box.makeUnique(&box); yield &box.value.ratingCount }
     }
     /// The sum of the survey ratings, each from 1 to 5.
-    public var ratings: UInt64 {
-        get { box.value.ratings }
-        _modify { Box.makeUnique(&box); yield &box.value.ratings }
+    public var ratingSum: UInt64 {
+        get { box.value.ratingSum }
+        _modify { Box.makeUnique(&box); yield &box.value.ratingSum }
     }
     /// The time from case creation to the first reply by human staff. Counted on the day of the reply.
-    public var firstAnswer: Durations {
-        get { box.value.firstAnswer }
-        _modify { Box.makeUnique(&box); yield &box.value.firstAnswer }
+    public var firstResponseTime: Durations {
+        get { box.value.firstResponseTime }
+        _modify { Box.makeUnique(&box); yield &box.value.firstResponseTime }
     }
     /// The time from case creation to its last resolution. Counted on the day of that resolution.
-    public var solution: Durations {
-        get { box.value.solution }
-        _modify { Box.makeUnique(&box); yield &box.value.solution }
+    public var resolutionTime: Durations {
+        get { box.value.resolutionTime }
+        _modify { Box.makeUnique(&box); yield &box.value.resolutionTime }
     }
     /// The number of service-level targets that were met or missed. A case has up to three: the first
     /// response, all later ones, and the resolution.
-    public var promised: UInt64 {
-        get { box.value.promised }
-        _modify { Box.makeUnique(&box); yield &box.value.promised }
+    public var slaTargets: UInt64 {
+        get { box.value.slaTargets }
+        _modify { Box.makeUnique(&box); yield &box.value.slaTargets }
     }
     /// The number of those targets that were met.
-    public var inTime: UInt64 {
-        get { box.value.inTime }
-        _modify { Box.makeUnique(&box); yield &box.value.inTime }
+    public var slaMet: UInt64 {
+        get { box.value.slaMet }
+        _modify { Box.makeUnique(&box); yield &box.value.slaMet }
     }
-    /// The number of cases without an owner at the end of the interval, or now if that is earlier.
-    public var waiting: UInt64 {
-        get { box.value.waiting }
-        _modify { Box.makeUnique(&box); yield &box.value.waiting }
+    /// The number of cases without an assignee at the end of the interval, or now if that is earlier.
+    public var unassigned: UInt64 {
+        get { box.value.unassigned }
+        _modify { Box.makeUnique(&box); yield &box.value.unassigned }
     }
     /// The number of assigned and open cases at the end of the interval, or now if that is earlier.
     public var open: UInt64 {
@@ -463,12 +463,12 @@ public struct Statistics: Hashable, Sendable, CallMessage, CustomReflectable {
     }
     /// The number of cases that were resolved without a reply because they needed none, such as a
     /// thank-you or a notice.
-    public var thanks: UInt64 {
-        get { box.value.thanks }
-        _modify { Box.makeUnique(&box); yield &box.value.thanks }
+    public var noReplyNeeded: UInt64 {
+        get { box.value.noReplyNeeded }
+        _modify { Box.makeUnique(&box); yield &box.value.noReplyNeeded }
     }
     /// The number of cases that ended with an AI agent's answer, which the customer accepted. They
-    /// count in `closed`, but not in `resolved`, `solved_at_once` or `solution`.
+    /// count in `closed`, but not in `resolved`, `first_contact_resolutions` or `solution`.
     public var resolvedByAI: UInt64 {
         get { box.value.resolvedByAI }
         _modify { Box.makeUnique(&box); yield &box.value.resolvedByAI }
@@ -499,25 +499,25 @@ public struct Statistics: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.missedCalls }
         _modify { Box.makeUnique(&box); yield &box.value.missedCalls }
     }
-    /// The number of cases with a quality review. Each counts once, for its owner at the latest review.
+    /// The number of cases with a quality review. Each counts once, for its assignee at the latest review.
     public var reviews: UInt64 {
         get { box.value.reviews }
         _modify { Box.makeUnique(&box); yield &box.value.reviews }
     }
     /// The sum of those reviews' ratings, each from 1 to 5.
-    public var reviewRatings: UInt64 {
-        get { box.value.reviewRatings }
-        _modify { Box.makeUnique(&box); yield &box.value.reviewRatings }
+    public var reviewRatingSum: UInt64 {
+        get { box.value.reviewRatingSum }
+        _modify { Box.makeUnique(&box); yield &box.value.reviewRatingSum }
     }
     /// The times of `first_answer`, within the business hours of the case's queue.
-    public var firstAnswerBusiness: Durations {
-        get { box.value.firstAnswerBusiness }
-        _modify { Box.makeUnique(&box); yield &box.value.firstAnswerBusiness }
+    public var firstResponseBusinessTime: Durations {
+        get { box.value.firstResponseBusinessTime }
+        _modify { Box.makeUnique(&box); yield &box.value.firstResponseBusinessTime }
     }
     /// The times of `solution`, within the business hours of the case's queue.
-    public var solutionBusiness: Durations {
-        get { box.value.solutionBusiness }
-        _modify { Box.makeUnique(&box); yield &box.value.solutionBusiness }
+    public var resolutionBusinessTime: Durations {
+        get { box.value.resolutionBusinessTime }
+        _modify { Box.makeUnique(&box); yield &box.value.resolutionBusinessTime }
     }
 
     public init(
@@ -531,7 +531,7 @@ public struct Statistics: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "day", 2: "queue", 3: "team", 4: "agent", 5: "channel", 6: "created", 7: "resolved", 8: "closed", 9: "reopened", 10: "solved_at_once", 11: "surveys", 12: "ratings", 13: "first_answer", 14: "solution", 15: "promised", 16: "in_time", 17: "waiting", 18: "open", 19: "pending", 20: "thanks", 190: "resolved_by_ai", 21: "tag", 22: "hour", 23: "satisfied", 24: "replies", 25: "missed_calls", 26: "reviews", 27: "review_ratings", 28: "first_answer_business", 29: "solution_business"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "day", 2: "queue", 3: "team", 4: "agent", 5: "channel", 6: "created", 7: "resolved", 8: "closed", 9: "reopened", 10: "first_contact_resolutions", 11: "rating_count", 12: "rating_sum", 13: "first_response_time", 14: "resolution_time", 15: "sla_targets", 16: "sla_met", 17: "unassigned", 18: "open", 19: "pending", 20: "no_reply_needed", 190: "resolved_by_ai", 21: "tag", 22: "hour", 23: "satisfied", 24: "replies", 25: "missed_calls", 26: "reviews", 27: "review_rating_sum", 28: "first_response_business_time", 29: "resolution_business_time"] }
 }
 
 /// A summary of durations. The average is exact, and the percentiles are accurate to 3%.
@@ -692,13 +692,13 @@ public struct ReportCasesResponse: Hashable, Sendable, CallMessage {
 /// its line, but only with the times, `queue`, `team`, `agent`, `channel` and `is_erased`.
 public struct CountedCase: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
-        internal var caseIDText: String = ""
+        internal var idText: String = ""
         internal var number: CaseNumber = 0
         internal var title: String = ""
         internal var status: CaseStatus?
         internal var customer: String = ""
         internal var isErased: Bool = false
-        internal var atMs: Int64 = 0
+        internal var countedAtMs: Int64 = 0
         internal var localTime: String = ""
         internal var queue: String = ""
         internal var team: String = ""
@@ -725,23 +725,23 @@ public struct CountedCase: Hashable, Sendable, CallMessage, CustomReflectable {
             writer.plain(10, self.team)
             writer.plain(9, self.queue)
             writer.plain(8, self.localTime)
-            writer.plain(7, self.atMs)
+            writer.plain(7, self.countedAtMs)
             writer.plain(6, self.isErased)
             writer.plain(5, self.customer)
             writer.optional(4, self.status)
             writer.plain(3, self.title)
             writer.plain(2, self.number)
-            writer.plain(1, self.caseIDText)
+            writer.plain(1, self.idText)
         }
 
         internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-            self.caseIDText = try reader.plain(1)
+            self.idText = try reader.plain(1)
             self.number = try reader.plain(2)
             self.title = try reader.plain(3)
             self.status = try reader.known(4)
             self.customer = try reader.plain(5)
             self.isErased = try reader.plain(6)
-            self.atMs = try reader.plain(7)
+            self.countedAtMs = try reader.plain(7)
             self.localTime = try reader.plain(8)
             self.queue = try reader.plain(9)
             self.team = try reader.plain(10)
@@ -759,9 +759,9 @@ public struct CountedCase: Hashable, Sendable, CallMessage, CustomReflectable {
     var box: Box<Fields>
 
     /// The case. Empty if it is erased, or if the caller may not read it.
-    package var caseIDText: String {
-        get { box.value.caseIDText }
-        _modify { Box.makeUnique(&box); yield &box.value.caseIDText }
+    package var idText: String {
+        get { box.value.idText }
+        _modify { Box.makeUnique(&box); yield &box.value.idText }
     }
     /// Its number, or 0.
     public var number: CaseNumber {
@@ -789,9 +789,9 @@ public struct CountedCase: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.isErased }
     }
     /// The time at which it is counted. In a backlog, the time since which it was counted there.
-    package var atMs: Int64 {
-        get { box.value.atMs }
-        _modify { Box.makeUnique(&box); yield &box.value.atMs }
+    package var countedAtMs: Int64 {
+        get { box.value.countedAtMs }
+        _modify { Box.makeUnique(&box); yield &box.value.countedAtMs }
     }
     /// The same time on the cluster's clock, such as 2026-12-19 14:05.
     public var localTime: String {
@@ -860,11 +860,11 @@ public struct CountedCase: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "number", 3: "title", 4: "status", 5: "customer", 6: "is_erased", 7: "at", 8: "local_time", 9: "queue", 10: "team", 11: "agent", 12: "channel", 13: "target", 14: "is_met", 15: "rating", 16: "comment", 17: "duration_ms", 18: "business_ms"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "number", 3: "title", 4: "status", 5: "customer", 6: "is_erased", 7: "counted_at", 8: "local_time", 9: "queue", 10: "team", 11: "agent", 12: "channel", 13: "target", 14: "is_met", 15: "rating", 16: "comment", 17: "duration_ms", 18: "business_ms"] }
 
     /// The case. Empty if it is erased, or if the caller may not read it.
-    public var caseID: CaseID? {
-        get { CaseID(caseIDText) }
-        set { caseIDText = newValue?.description ?? "" }
+    public var id: CaseID? {
+        get { CaseID(idText) }
+        set { idText = newValue?.description ?? "" }
     }
 }

@@ -99,7 +99,7 @@ public struct SearchResponse: Hashable, Sendable, CallMessage {
 /// A case that a search found.
 public struct SearchHit: Hashable, Sendable, CallMessage {
     /// The case, as a list shows it.
-    public var record: Case = .init()
+    public var `case`: Case = .init()
     /// The case's title, with the matches marked.
     public var title: [TextRun] = []
     /// Up to three passages with matches, in the order of the conversation. Empty if only the title or
@@ -111,16 +111,16 @@ public struct SearchHit: Hashable, Sendable, CallMessage {
     public func writeFields(to writer: inout ProtoWriter) {
         writer.repeated(3, self.passages)
         writer.repeated(2, self.title)
-        writer.unlessEmpty(1, self.record)
+        writer.unlessEmpty(1, self.case)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        if let value: Case = try reader.optional(1) { self.record = value }
+        if let value: Case = try reader.optional(1) { self.case = value }
         self.title = try reader.repeated(2)
         self.passages = try reader.repeated(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "record", 2: "title", 3: "passages"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case", 2: "title", 3: "passages"] }
 }
 
 /// An excerpt from a case, on one line.
@@ -130,10 +130,10 @@ public struct Passage: Hashable, Sendable, CallMessage {
     /// The display name of the entry's author. Empty if the excerpt begins with it.
     public var author: String = ""
     /// True if the customer can't read the entry.
-    public var staffOnly: Bool = false
+    public var `internal`: Bool = false
     /// `text` in pieces, so that the matches can be highlighted.
     public var parts: [TextRun] = []
-    /// True if staff wrote the entry for staff. An email from outside is no note, even if `staff_only`.
+    /// True if staff wrote the entry for staff. An email from outside is no note, even if `internal`.
     public var isNote: Bool = false
     /// The excerpt, with "…" where it was cut.
     public var text: String = ""
@@ -147,7 +147,7 @@ public struct Passage: Hashable, Sendable, CallMessage {
         writer.plain(400, self.text)
         writer.plain(5, self.isNote)
         writer.repeated(4, self.parts)
-        writer.plain(3, self.staffOnly)
+        writer.plain(3, self.internal)
         writer.plain(2, self.author)
         writer.plain(1, self.entry)
     }
@@ -155,14 +155,14 @@ public struct Passage: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.entry = try reader.plain(1)
         self.author = try reader.plain(2)
-        self.staffOnly = try reader.plain(3)
+        self.internal = try reader.plain(3)
         self.parts = try reader.repeated(4)
         self.isNote = try reader.plain(5)
         self.text = try reader.plain(400)
         self.matches = try reader.repeated(401)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "entry", 2: "author", 3: "staff_only", 4: "parts", 5: "is_note", 400: "text", 401: "matches"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "entry", 2: "author", 3: "internal", 4: "parts", 5: "is_note", 400: "text", 401: "matches"] }
 }
 
 /// A piece of a text. The pieces, joined, give the text.

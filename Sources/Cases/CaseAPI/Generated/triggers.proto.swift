@@ -378,7 +378,7 @@ public struct TestTriggerResponse: Hashable, Sendable, CallMessage {
 /// A case that meets a trigger's conditions.
 public struct TriggerMatch: Hashable, Sendable, CallMessage {
     /// The case.
-    package var caseIDText: String = ""
+    package var idText: String = ""
     /// The case's title.
     public var title: String = ""
     /// The customer's address, else their number or name.
@@ -395,23 +395,23 @@ public struct TriggerMatch: Hashable, Sendable, CallMessage {
         writer.plain(4, self.createdAtMs)
         writer.plain(3, self.from)
         writer.plain(2, self.title)
-        writer.plain(1, self.caseIDText)
+        writer.plain(1, self.idText)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.caseIDText = try reader.plain(1)
+        self.idText = try reader.plain(1)
         self.title = try reader.plain(2)
         self.from = try reader.plain(3)
         self.createdAtMs = try reader.plain(4)
         self.number = try reader.plain(5)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "title", 3: "from", 4: "created_at", 5: "number"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "title", 3: "from", 4: "created_at", 5: "number"] }
 
     /// The case.
-    public var caseID: CaseID {
-        get { CaseID(caseIDText) ?? .zero }
-        set { caseIDText = newValue.description }
+    public var id: CaseID {
+        get { CaseID(idText) ?? .zero }
+        set { idText = newValue.description }
     }
 }
 

@@ -15,14 +15,14 @@ public struct SavedView: Hashable, Sendable, ProtoMessage {
     public var priority: Priority?
     /// Matches only cases in this queue.
     public var queue: String
-    /// Matches only cases with this owner. "me" means whoever reads the view.
-    public var owner: String
+    /// Matches only cases with this assignee. "me" means whoever reads the view.
+    public var assignee: String
     /// Matches only cases with this tag.
     public var tag: String
     /// Matches only cases whose first contact arrived through this channel.
     public var channel: CaseChannel?
     /// A search, as in `SearchRequest.query`. The view holds only the cases that it finds.
-    public var words: String
+    public var query: String
     /// Any order but that of a queue. Defaults to the order of work.
     public var order: ListOrder?
 
@@ -32,10 +32,10 @@ public struct SavedView: Hashable, Sendable, ProtoMessage {
         statuses: [CaseStatus] = [],
         priority: Priority? = nil,
         queue: String = "",
-        owner: String = "",
+        assignee: String = "",
         tag: String = "",
         channel: CaseChannel? = nil,
-        words: String = "",
+        query: String = "",
         order: ListOrder? = nil
     ) {
         self.name = name
@@ -43,19 +43,19 @@ public struct SavedView: Hashable, Sendable, ProtoMessage {
         self.statuses = statuses
         self.priority = priority
         self.queue = queue
-        self.owner = owner
+        self.assignee = assignee
         self.tag = tag
         self.channel = channel
-        self.words = words
+        self.query = query
         self.order = order
     }
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.optional(10, self.order)
-        writer.plain(9, self.words)
+        writer.plain(9, self.query)
         writer.optional(8, self.channel)
         writer.plain(7, self.tag)
-        writer.plain(6, self.owner)
+        writer.plain(6, self.assignee)
         writer.plain(5, self.queue)
         writer.optional(4, self.priority)
         writer.repeated(3, self.statuses)
@@ -69,10 +69,10 @@ public struct SavedView: Hashable, Sendable, ProtoMessage {
         self.statuses = try reader.repeated(3)
         self.priority = try reader.optional(4)
         self.queue = try reader.plain(5)
-        self.owner = try reader.plain(6)
+        self.assignee = try reader.plain(6)
         self.tag = try reader.plain(7)
         self.channel = try reader.optional(8)
-        self.words = try reader.plain(9)
+        self.query = try reader.plain(9)
         self.order = try reader.optional(10)
     }
 
@@ -82,15 +82,15 @@ public struct SavedView: Hashable, Sendable, ProtoMessage {
         guard left.statuses == right.statuses else { return false }
         guard left.priority == right.priority else { return false }
         guard left.queue.hasSameBytes(as: right.queue) else { return false }
-        guard left.owner.hasSameBytes(as: right.owner) else { return false }
+        guard left.assignee.hasSameBytes(as: right.assignee) else { return false }
         guard left.tag.hasSameBytes(as: right.tag) else { return false }
         guard left.channel == right.channel else { return false }
-        guard left.words.hasSameBytes(as: right.words) else { return false }
+        guard left.query.hasSameBytes(as: right.query) else { return false }
         guard left.order == right.order else { return false }
         return true
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "shared", 3: "statuses", 4: "priority", 5: "queue", 6: "owner", 7: "tag", 8: "channel", 9: "words", 10: "order"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "shared", 3: "statuses", 4: "priority", 5: "queue", 6: "assignee", 7: "tag", 8: "channel", 9: "query", 10: "order"] }
 }
 
 /// Adds or replaces a view.

@@ -6,7 +6,7 @@ import Primitives
 public struct DescribeWidgetRequest: Hashable, Sendable, CallMessage {
     /// The widget's name. Required.
     public var widget: String = ""
-    /// A JWT to verify, as in `BeginRequest`. May be empty.
+    /// A JWT to verify, as in `StartRequest`. May be empty.
     public var identity: String = ""
 
     public init() {}
@@ -25,7 +25,7 @@ public struct DescribeWidgetRequest: Hashable, Sendable, CallMessage {
 }
 
 /// The facts about a widget that anybody may know.
-public struct WidgetFacts: Hashable, Sendable, CallMessage, CustomReflectable {
+public struct WidgetInfo: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var name: String = ""
         internal var company: String = ""
@@ -36,7 +36,7 @@ public struct WidgetFacts: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var repliesNow: Bool = false
         internal var opensAtMs: Int64 = 0
         internal var email: String = ""
-        internal var lineBytesMax: UInt32 = 0
+        internal var messageBytesMax: UInt32 = 0
         internal var sendsEmail: Bool = false
         internal var language: String = ""
         internal var signedAs: String = ""
@@ -52,7 +52,7 @@ public struct WidgetFacts: Hashable, Sendable, CallMessage, CustomReflectable {
             writer.plain(13, self.signedAs)
             writer.plain(12, self.language)
             writer.plain(11, self.sendsEmail)
-            writer.plain(10, self.lineBytesMax)
+            writer.plain(10, self.messageBytesMax)
             writer.plain(9, self.email)
             writer.plain(8, self.opensAtMs)
             writer.plain(7, self.repliesNow)
@@ -72,7 +72,7 @@ public struct WidgetFacts: Hashable, Sendable, CallMessage, CustomReflectable {
             self.repliesNow = try reader.plain(7)
             self.opensAtMs = try reader.plain(8)
             self.email = try reader.plain(9)
-            self.lineBytesMax = try reader.plain(10)
+            self.messageBytesMax = try reader.plain(10)
             self.sendsEmail = try reader.plain(11)
             self.language = try reader.plain(12)
             self.signedAs = try reader.plain(13)
@@ -132,9 +132,9 @@ public struct WidgetFacts: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.email }
     }
     /// The size limit of one line of a chat, in bytes of UTF-8.
-    public var lineBytesMax: UInt32 {
-        get { box.value.lineBytesMax }
-        _modify { Box.makeUnique(&box); yield &box.value.lineBytesMax }
+    public var messageBytesMax: UInt32 {
+        get { box.value.messageBytesMax }
+        _modify { Box.makeUnique(&box); yield &box.value.messageBytesMax }
     }
     /// True if the help desk can send email, so that a visitor's address is of use.
     public var sendsEmail: Bool {
@@ -173,7 +173,7 @@ public struct WidgetFacts: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "company", 232: "brand", 4: "greeting", 5: "privacy_link", 6: "sites", 7: "replies_now", 8: "opens_at", 9: "email", 10: "line_bytes_max", 11: "sends_email", 12: "language", 13: "signed_as", 175: "ai_agent", 195: "has_articles"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "company", 232: "brand", 4: "greeting", 5: "privacy_link", 6: "sites", 7: "replies_now", 8: "opens_at", 9: "email", 10: "message_bytes_max", 11: "sends_email", 12: "language", 13: "signed_as", 175: "ai_agent", 195: "has_articles"] }
 }
 
 /// No options.
@@ -228,17 +228,17 @@ public struct WidgetButton: Hashable, Sendable, CallMessage {
 }
 
 /// A visitor's first message.
-public struct BeginRequest: Hashable, Sendable, CallMessage, CustomReflectable {
+public struct StartRequest: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var widget: String = ""
-        internal var key: String = ""
+        internal var idempotencyKey: String = ""
         internal var text: String = ""
         internal var name: String = ""
-        internal var address: String = ""
+        internal var email: String = ""
         internal var identity: String = ""
         internal var form: Bool = false
         internal var subject: String = ""
-        internal var files: [String] = []
+        internal var attachments: [String] = []
         internal var language: String = ""
         internal var page: String = ""
         internal var honeypot: Bool = false
@@ -249,27 +249,27 @@ public struct BeginRequest: Hashable, Sendable, CallMessage, CustomReflectable {
             writer.plain(12, self.honeypot)
             writer.plain(11, self.page)
             writer.plain(10, self.language)
-            writer.repeated(9, self.files)
+            writer.repeated(9, self.attachments)
             writer.plain(8, self.subject)
             writer.plain(7, self.form)
             writer.plain(6, self.identity)
-            writer.plain(5, self.address)
+            writer.plain(5, self.email)
             writer.plain(4, self.name)
             writer.plain(3, self.text)
-            writer.plain(2, self.key)
+            writer.plain(2, self.idempotencyKey)
             writer.plain(1, self.widget)
         }
 
         internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
             self.widget = try reader.plain(1)
-            self.key = try reader.plain(2)
+            self.idempotencyKey = try reader.plain(2)
             self.text = try reader.plain(3)
             self.name = try reader.plain(4)
-            self.address = try reader.plain(5)
+            self.email = try reader.plain(5)
             self.identity = try reader.plain(6)
             self.form = try reader.plain(7)
             self.subject = try reader.plain(8)
-            self.files = try reader.repeated(9)
+            self.attachments = try reader.repeated(9)
             self.language = try reader.plain(10)
             self.page = try reader.plain(11)
             self.honeypot = try reader.plain(12)
@@ -285,11 +285,11 @@ public struct BeginRequest: Hashable, Sendable, CallMessage, CustomReflectable {
     }
     /// A secret of 128 random bits or more, as 32 to 128 ASCII characters. It opens the chat as its
     /// token does, and only its digest is stored. Required.
-    public var key: String {
-        get { box.value.key }
-        _modify { Box.makeUnique(&box); yield &box.value.key }
+    public var idempotencyKey: String {
+        get { box.value.idempotencyKey }
+        _modify { Box.makeUnique(&box); yield &box.value.idempotencyKey }
     }
-    /// The message, at most `WidgetFacts.line_bytes_max` bytes, or 256 KiB from a form. Required
+    /// The message, at most `WidgetInfo.line_bytes_max` bytes, or 256 KiB from a form. Required
     /// unless there are files.
     public var text: String {
         get { box.value.text }
@@ -302,9 +302,9 @@ public struct BeginRequest: Hashable, Sendable, CallMessage, CustomReflectable {
     }
     /// The email address that the visitor typed. It is only where replies go: it proves nothing, and
     /// opens nothing. Required for a form.
-    public var address: String {
-        get { box.value.address }
-        _modify { Box.makeUnique(&box); yield &box.value.address }
+    public var email: String {
+        get { box.value.email }
+        _modify { Box.makeUnique(&box); yield &box.value.email }
     }
     /// A JWT from the site for a signed-in user: HS256 with the widget's signing key, and the claims
     /// `sub`, `email`, `name` and `exp`. It replaces `name` and `address`, and the case is that
@@ -325,9 +325,9 @@ public struct BeginRequest: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.subject }
     }
     /// The tokens of uploaded files; see `PrepareUploads`.
-    public var files: [String] {
-        get { box.value.files }
-        _modify { Box.makeUnique(&box); yield &box.value.files }
+    public var attachments: [String] {
+        get { box.value.attachments }
+        _modify { Box.makeUnique(&box); yield &box.value.attachments }
     }
     /// The language in which the visitor reads the page, such as "sv". Emails to the visitor use it.
     /// May be empty.
@@ -358,24 +358,24 @@ public struct BeginRequest: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "widget", 2: "key", 3: "text", 4: "name", 5: "address", 6: "identity", 7: "form", 8: "subject", 9: "files", 10: "language", 11: "page", 12: "honeypot"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "widget", 2: "idempotency_key", 3: "text", 4: "name", 5: "email", 6: "identity", 7: "form", 8: "subject", 9: "attachments", 10: "language", 11: "page", 12: "honeypot"] }
 }
 
 /// Names the person whose chat is wanted.
 public struct ResumeChatRequest: Hashable, Sendable, CallMessage {
     /// The widget's name. Required.
     public var widget: String = ""
-    /// A JWT, as in `BeginRequest`. Empty for a guest.
+    /// A JWT, as in `StartRequest`. Empty for a guest.
     public var identity: String = ""
     /// The ID of the case in which the caller has chatted as a guest. May be empty.
     public var guestCase: String = ""
     /// The key with which that chat began.
-    public var key: String = ""
+    public var guestKey: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(4, self.key)
+        writer.plain(4, self.guestKey)
         writer.plain(3, self.guestCase)
         writer.plain(2, self.identity)
         writer.plain(1, self.widget)
@@ -385,10 +385,10 @@ public struct ResumeChatRequest: Hashable, Sendable, CallMessage {
         self.widget = try reader.plain(1)
         self.identity = try reader.plain(2)
         self.guestCase = try reader.plain(3)
-        self.key = try reader.plain(4)
+        self.guestKey = try reader.plain(4)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "widget", 2: "identity", 3: "guest_case", 4: "key"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "widget", 2: "identity", 3: "guest_case", 4: "guest_key"] }
 }
 
 /// No options.
@@ -415,7 +415,7 @@ public struct EndChatResponse: Hashable, Sendable, CallMessage {
 
 /// Permission to upload the files of a first message.
 public struct UploadPermit: Hashable, Sendable, CallMessage {
-    /// A token for Cases.Upload alone, valid for 10 minutes.
+    /// A token for Cases.UploadAttachment alone, valid for 10 minutes.
     public var token: String = ""
 
     public init() {}
@@ -432,18 +432,18 @@ public struct UploadPermit: Hashable, Sendable, CallMessage {
 }
 
 /// A later line of a chat.
-public struct SendLineRequest: Hashable, Sendable, CallMessage {
+public struct SendMessageRequest: Hashable, Sendable, CallMessage {
     /// Makes retries safe. See CreateRequest.idempotency_key.
     public var idempotencyKey: String = ""
-    /// The line, at most `WidgetFacts.line_bytes_max` bytes. Required unless there are files.
+    /// The line, at most `WidgetInfo.line_bytes_max` bytes. Required unless there are files.
     public var text: String = ""
-    /// The tokens that Cases.Upload returned for the chat's case.
-    public var files: [String] = []
+    /// The tokens that Cases.UploadAttachment returned for the chat's case.
+    public var attachments: [String] = []
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.repeated(3, self.files)
+        writer.repeated(3, self.attachments)
         writer.plain(2, self.text)
         writer.plain(1, self.idempotencyKey)
     }
@@ -451,22 +451,22 @@ public struct SendLineRequest: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.idempotencyKey = try reader.plain(1)
         self.text = try reader.plain(2)
-        self.files = try reader.repeated(3)
+        self.attachments = try reader.repeated(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "text", 3: "files"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "text", 3: "attachments"] }
 }
 
 /// The place of a visitor's message.
 public struct VisitorReceipt: Hashable, Sendable, CallMessage {
     /// The case that has the message.
-    package var caseIDText: String = ""
+    package var idText: String = ""
     /// The case's version that the message made. Its entry has the same.
     public var version: UInt64 = 0
     /// The visitor's token for that case. Empty for a form, and from `Send` unless the line went to a
     /// follow-up.
     ///
-    /// It serves for `Send`, `End`, Directory.Me, and Cases.Get, History, Watch, Upload, GetFile, MarkSeen,
+    /// It serves for `Send`, `End`, Directory.Me, and Cases.Get, History, Watch, Upload, GetAttachment, MarkSeen,
     /// Typing and Execute. It ends when somebody else from outside writes on the case, such as by
     /// email; when the case changes its customer, or its guest signs in; with `End`; when the widget is
     /// removed; and after 90 days. Calls then fail with `not-found` or `unauthenticated`.
@@ -488,11 +488,11 @@ public struct VisitorReceipt: Hashable, Sendable, CallMessage {
         writer.plain(4, self.suspended)
         writer.plain(3, self.token)
         writer.plain(2, self.version)
-        writer.plain(1, self.caseIDText)
+        writer.plain(1, self.idText)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.caseIDText = try reader.plain(1)
+        self.idText = try reader.plain(1)
         self.version = try reader.plain(2)
         self.token = try reader.plain(3)
         self.suspended = try reader.plain(4)
@@ -500,22 +500,22 @@ public struct VisitorReceipt: Hashable, Sendable, CallMessage {
         self.number = try reader.plain(330)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "version", 3: "token", 4: "suspended", 330: "number", 240: "signed_as"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "token", 4: "suspended", 330: "number", 240: "signed_as"] }
 
     /// The case that has the message.
-    public var caseID: CaseID {
-        get { CaseID(caseIDText) ?? .zero }
-        set { caseIDText = newValue.description }
+    public var id: CaseID {
+        get { CaseID(idText) ?? .zero }
+        set { idText = newValue.description }
     }
 }
 
 /// The methods of `casecluster.v1.Visitors`.
 package enum VisitorsMethods {
-    package static let describe = ProtocolMethod<DescribeWidgetRequest, WidgetFacts>(path: "/casecluster.v1.Visitors/Describe")
+    package static let describe = ProtocolMethod<DescribeWidgetRequest, WidgetInfo>(path: "/casecluster.v1.Visitors/Describe")
     package static let buttons = ProtocolMethod<WidgetButtonsRequest, WidgetButtons>(path: "/casecluster.v1.Visitors/Buttons")
-    package static let begin = ProtocolMethod<BeginRequest, VisitorReceipt>(path: "/casecluster.v1.Visitors/Begin")
-    package static let prepareUploads = ProtocolMethod<BeginRequest, UploadPermit>(path: "/casecluster.v1.Visitors/PrepareUploads")
-    package static let send = ProtocolMethod<SendLineRequest, VisitorReceipt>(path: "/casecluster.v1.Visitors/Send")
+    package static let start = ProtocolMethod<StartRequest, VisitorReceipt>(path: "/casecluster.v1.Visitors/Start")
+    package static let prepareUploads = ProtocolMethod<StartRequest, UploadPermit>(path: "/casecluster.v1.Visitors/PrepareUploads")
+    package static let send = ProtocolMethod<SendMessageRequest, VisitorReceipt>(path: "/casecluster.v1.Visitors/Send")
     package static let resume = ProtocolMethod<ResumeChatRequest, VisitorReceipt>(path: "/casecluster.v1.Visitors/Resume")
     package static let end = ProtocolMethod<EndChatRequest, EndChatResponse>(path: "/casecluster.v1.Visitors/End")
 }

@@ -30,7 +30,7 @@ public struct Webhook: Hashable, Sendable, CallMessage {
     public var url: String = ""
     /// An integration or a member of staff. Only the cases and customers that this user may see are
     /// sent, and none of the user's own changes. Null for everything.
-    public var principal: String = ""
+    public var user: String = ""
     /// The wanted types of events: `case.created`, `case.customer_replied`, `case.third_party_replied`,
     /// `case.agent_replied`, `case.note_added`, `case.rated`, `case.sla_breached`, `case.merged`,
     /// `case.resolved`, `case.closed`, `case.status_changed`, `case.assigned`, `case.updated`,
@@ -42,7 +42,7 @@ public struct Webhook: Hashable, Sendable, CallMessage {
     /// While true, nothing is sent, and events wait.
     public var paused: Bool = false
     /// The reason why deliveries fail. Empty if they don't. Read only.
-    public var problem: String = ""
+    public var error: String = ""
     /// The time at which the secret was last replaced, or 0. Read only.
     package var secretRenewedAtMs: Int64 = 0
     /// The ID of the event that was last skipped. Read only.
@@ -66,11 +66,11 @@ public struct Webhook: Hashable, Sendable, CallMessage {
         writer.plain(10, self.headerName)
         writer.plain(9, self.lastSkipped)
         writer.plain(8, self.secretRenewedAtMs)
-        writer.plain(7, self.problem)
+        writer.plain(7, self.error)
         writer.plain(6, self.paused)
         writer.optional(5, self.format)
         writer.repeated(4, self.events)
-        writer.plain(3, self.principal)
+        writer.plain(3, self.user)
         writer.plain(2, self.url)
         writer.plain(1, self.name)
     }
@@ -78,11 +78,11 @@ public struct Webhook: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.name = try reader.plain(1)
         self.url = try reader.plain(2)
-        self.principal = try reader.plain(3)
+        self.user = try reader.plain(3)
         self.events = try reader.repeated(4)
         self.format = try reader.known(5)
         self.paused = try reader.plain(6)
-        self.problem = try reader.plain(7)
+        self.error = try reader.plain(7)
         self.secretRenewedAtMs = try reader.plain(8)
         self.lastSkipped = try reader.plain(9)
         self.headerName = try reader.plain(10)
@@ -91,7 +91,7 @@ public struct Webhook: Hashable, Sendable, CallMessage {
         self.setAsideCount = try reader.plain(13)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "url", 3: "principal", 4: "events", 5: "format", 6: "paused", 7: "problem", 8: "secret_renewed_at", 9: "last_skipped", 10: "header_name", 11: "header_value", 12: "header_updated_at", 13: "set_aside_count"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "url", 3: "user", 4: "events", 5: "format", 6: "paused", 7: "error", 8: "secret_renewed_at", 9: "last_skipped", 10: "header_name", 11: "header_value", 12: "header_updated_at", 13: "set_aside_count"] }
 }
 
 /// The body of a webhook's request.
@@ -138,8 +138,8 @@ public struct WebhookChange: Hashable, Sendable, CallMessage, CustomReflectable 
         internal var action: String = ""
         internal var actor: String = ""
         internal var status: CaseStatus?
-        internal var record: Case?
-        internal var entries: [CaseEntry] = []
+        internal var `case`: Case?
+        internal var entries: [Entry] = []
         internal var customer: WebhookCustomer?
         internal var profile: Customer?
         internal var previous: PreviousValues?
@@ -158,7 +158,7 @@ public struct WebhookChange: Hashable, Sendable, CallMessage, CustomReflectable 
             writer.optional(11, self.customer)
             writer.plain(10, self.truncated)
             writer.repeated(9, self.entries)
-            writer.optional(8, self.record)
+            writer.optional(8, self.case)
             writer.optional(6, self.status)
             writer.plain(5, self.actor)
             writer.plain(4, self.action)
@@ -174,7 +174,7 @@ public struct WebhookChange: Hashable, Sendable, CallMessage, CustomReflectable 
             self.action = try reader.plain(4)
             self.actor = try reader.plain(5)
             self.status = try reader.known(6)
-            self.record = try reader.optional(8)
+            self.case = try reader.optional(8)
             self.entries = try reader.repeated(9)
             self.truncated = try reader.plain(10)
             self.customer = try reader.optional(11)
@@ -226,12 +226,12 @@ public struct WebhookChange: Hashable, Sendable, CallMessage, CustomReflectable 
     }
     /// The case as it is now, which may be later than the change. Its `actions` are empty. Null if the
     /// case is removed or erased, and in a customer's event.
-    public var record: Case? {
-        get { box.value.record }
-        _modify { Box.makeUnique(&box); yield &box.value.record }
+    public var `case`: Case? {
+        get { box.value.case }
+        _modify { Box.makeUnique(&box); yield &box.value.case }
     }
     /// The entries that this change added to the case, internal notes included.
-    public var entries: [CaseEntry] {
+    public var entries: [Entry] {
         get { box.value.entries }
         _modify { Box.makeUnique(&box); yield &box.value.entries }
     }
@@ -279,7 +279,7 @@ public struct WebhookChange: Hashable, Sendable, CallMessage, CustomReflectable 
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 330: "number", 2: "version", 3: "types", 4: "action", 5: "actor", 6: "status", 8: "record", 9: "entries", 11: "customer", 12: "profile", 13: "previous", 14: "merged_into", 15: "merged_from", 10: "truncated"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 330: "number", 2: "version", 3: "types", 4: "action", 5: "actor", 6: "status", 8: "case", 9: "entries", 11: "customer", 12: "profile", 13: "previous", 14: "merged_into", 15: "merged_from", 10: "truncated"] }
 
     /// The case's ID. Null in a customer's event.
     public var caseID: CaseID? {
@@ -508,13 +508,13 @@ public struct WebhookDelivery: Hashable, Sendable, ProtoMessage {
     /// The case's ID. Null for a test, and for a customer's event.
     public var caseID: String
     /// The time at which the attempt ended.
-    public var at: Int64
+    public var createdAt: Int64
     /// The number of this attempt, from 1.
     public var attempt: UInt32
     /// The receiver's HTTP status, or 0 if it gave none.
     public var status: UInt32
     /// The reason why the attempt failed. Empty if the event was delivered.
-    public var problem: String
+    public var error: String
     /// The profile's ID, for a customer's event.
     public var customerID: String
     /// The number of attempts so far that got a 4xx status other than 408 and 429.
@@ -526,10 +526,10 @@ public struct WebhookDelivery: Hashable, Sendable, ProtoMessage {
         eventID: String = "",
         type: String = "",
         caseID: String = "",
-        at: Int64 = 0,
+        createdAt: Int64 = 0,
         attempt: UInt32 = 0,
         status: UInt32 = 0,
-        problem: String = "",
+        error: String = "",
         customerID: String = "",
         refusals: UInt32 = 0,
         caseNumber: CaseNumber = 0
@@ -537,10 +537,10 @@ public struct WebhookDelivery: Hashable, Sendable, ProtoMessage {
         self.eventID = eventID
         self.type = type
         self.caseID = caseID
-        self.at = at
+        self.createdAt = createdAt
         self.attempt = attempt
         self.status = status
-        self.problem = problem
+        self.error = error
         self.customerID = customerID
         self.refusals = refusals
         self.caseNumber = caseNumber
@@ -550,10 +550,10 @@ public struct WebhookDelivery: Hashable, Sendable, ProtoMessage {
         writer.plain(330, self.caseNumber)
         writer.plain(9, self.refusals)
         writer.plain(8, self.customerID)
-        writer.plain(7, self.problem)
+        writer.plain(7, self.error)
         writer.plain(6, self.status)
         writer.plain(5, self.attempt)
-        writer.plain(4, self.at)
+        writer.plain(4, self.createdAt)
         writer.plain(3, self.caseID)
         writer.plain(2, self.type)
         writer.plain(1, self.eventID)
@@ -563,10 +563,10 @@ public struct WebhookDelivery: Hashable, Sendable, ProtoMessage {
         self.eventID = try reader.plain(1)
         self.type = try reader.plain(2)
         self.caseID = try reader.plain(3)
-        self.at = try reader.plain(4)
+        self.createdAt = try reader.plain(4)
         self.attempt = try reader.plain(5)
         self.status = try reader.plain(6)
-        self.problem = try reader.plain(7)
+        self.error = try reader.plain(7)
         self.customerID = try reader.plain(8)
         self.refusals = try reader.plain(9)
         self.caseNumber = try reader.plain(330)
@@ -576,17 +576,17 @@ public struct WebhookDelivery: Hashable, Sendable, ProtoMessage {
         guard left.eventID.hasSameBytes(as: right.eventID) else { return false }
         guard left.type.hasSameBytes(as: right.type) else { return false }
         guard left.caseID.hasSameBytes(as: right.caseID) else { return false }
-        guard left.at == right.at else { return false }
+        guard left.createdAt == right.createdAt else { return false }
         guard left.attempt == right.attempt else { return false }
         guard left.status == right.status else { return false }
-        guard left.problem.hasSameBytes(as: right.problem) else { return false }
+        guard left.error.hasSameBytes(as: right.error) else { return false }
         guard left.customerID.hasSameBytes(as: right.customerID) else { return false }
         guard left.refusals == right.refusals else { return false }
         guard left.caseNumber == right.caseNumber else { return false }
         return true
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "event_id", 2: "type", 3: "case_id", 4: "at", 5: "attempt", 6: "status", 7: "problem", 8: "customer_id", 9: "refusals", 330: "case_number"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "event_id", 2: "type", 3: "case_id", 4: "created_at", 5: "attempt", 6: "status", 7: "error", 8: "customer_id", 9: "refusals", 330: "case_number"] }
 }
 
 /// A page of webhooks.

@@ -4,34 +4,34 @@ import Primitives
 
 /// An agent who currently accepts cases.
 struct DispatchAgent: Sendable {
-    let id: PrincipalID
-    let facts: AgentFacts
+    let id: UserID
+    let facts: AgentInfo
     let skills: [String]
-    let maximum: Int
+    let caseLimit: Int
     /// The load up to which the agent is given cases other than live chats.
-    let maximumWithoutChats: Int
+    let caseLimitWithoutChats: Int
 
-    private init?(_ entry: DirectoryEntry, _ state: SystemState, _ teamsWithWidgets: [TeamID]) {
-        guard let facts = state.agentFacts(entry.id) else { return nil }
+    private init?(_ entry: UserRecord, _ state: SystemState, _ teamsWithWidgets: [TeamID]) {
+        guard let facts = state.agentInfo(entry.id) else { return nil }
         id = entry.id
         self.facts = facts
         skills = entry.skills
-        maximum = Int(entry.maximum)
+        caseLimit = Int(entry.effectiveCaseLimit)
         let answersChats =
             facts.role == .agent && teamsWithWidgets.contains(where: facts.teams.contains)
-        maximumWithoutChats =
-            answersChats ? max(1, maximum - PlannerLimits.casesKeptForChats) : maximum
+        caseLimitWithoutChats =
+            answersChats ? max(1, caseLimit - PlannerLimits.casesKeptForChats) : caseLimit
     }
 
     /// Returns all agents who have set their presence to available.
     static func willing(_ state: SystemState) -> [DispatchAgent] {
-        all(state.presences.filter { $0.presence == .available }.map(\.principal), state)
+        all(state.presences.filter { $0.presence == .available }.map(\.user), state)
     }
 
     /// Returns those of `ids` who may own cases.
-    static func all(_ ids: [PrincipalID], _ state: SystemState) -> [DispatchAgent] {
+    static func all(_ ids: [UserID], _ state: SystemState) -> [DispatchAgent] {
         let teams = state.widgets.compactMap { state.queue($0.queue)?.team }
-        return ids.compactMap { state.principal($0) }.compactMap { DispatchAgent($0, state, teams) }
+        return ids.compactMap { state.user($0) }.compactMap { DispatchAgent($0, state, teams) }
     }
 }
 
@@ -48,7 +48,7 @@ struct WaitingCase: Hashable, Comparable, Sendable {
         let turn = CaseRecord.turn(
             item.status,
             returnedFrom: item.returnedFrom,
-            needsHelp: item.needsHelp
+            needsHelp: item.hasAlert
         )
         let chat: UInt16 = item.ringsUntil == nil ? 0 : 1 << 15
         urgency = chat | UInt16(item.priority.rawValue) << 8 | UInt16(turn)
@@ -112,7 +112,7 @@ struct DispatchLane: Hashable, Comparable, Sendable {
 
     /// The load up to which the agent is given this lane's cases.
     func maximum(of agent: DispatchAgent) -> Int {
-        isChat ? agent.maximum : agent.maximumWithoutChats
+        isChat ? agent.caseLimit : agent.caseLimitWithoutChats
     }
 
     /// Returns whether the agent may take this group of waiting cases. Supervisors get only cases
@@ -121,7 +121,7 @@ struct DispatchLane: Hashable, Comparable, Sendable {
         isFor(agent.facts) && hasSkills(agent.skills, state)
     }
 
-    private func isFor(_ agent: AgentFacts) -> Bool {
+    private func isFor(_ agent: AgentInfo) -> Bool {
         guard need != .supervisor else { return agent.role == .supervisor }
         return (agent.role == .agent || isChat && agent.role == .supervisor)
             && agent.teams.contains { TextKey($0.rawValue) == team }
@@ -137,37 +137,39 @@ struct DispatchLane: Hashable, Comparable, Sendable {
     /// reserved for the queue's AI agents.
     func ripeBefore(_ now: Timestamp, _ state: SystemState) -> Timestamp {
         guard need == .anybody, let queue = state.queue(QueueID(queue.text)), queue.isAIFirst,
-            queue.aiSendsUnseen,
+            queue.aiAutoReply,
             state.presences.contains(where: { record in
                 guard record.presence == .available else { return false }
-                let entry = state.principal(record.principal)
+                let entry = state.user(record.user)
                 return entry?.role == .aiAgent && entry?.queues.contains(queue.id) == true
             })
         else { return .distantFuture }
-        return now + TimeSpan(milliseconds: -queue.offerTime.milliseconds)
+        return now + TimeSpan(milliseconds: -queue.acceptTimeout.milliseconds)
     }
 
     /// Returns the reason why no agent can take this group of waiting cases now, or nil if an agent
     /// can.
-    func obstacle(
-        _ owners: [DirectoryEntry],
+    func unassignedReason(
+        _ assignees: [UserRecord],
         _ state: SystemState,
-        isAvailable: (PrincipalID) -> Bool,
-        load: (PrincipalID) -> Int,
-        hasOffer: (PrincipalID) -> Bool,
-        mustAccept: (PrincipalID) -> Bool,
-        hasDeclinedAll: (PrincipalID) -> Bool
-    ) -> Obstacle? {
-        let team = owners.filter { entry in
-            state.agentFacts(entry.id).map(isFor) ?? false
+        isAvailable: (UserID) -> Bool,
+        load: (UserID) -> Int,
+        hasOffer: (UserID) -> Bool,
+        mustAccept: (UserID) -> Bool,
+        hasDeclinedAll: (UserID) -> Bool
+    ) -> UnassignedReason? {
+        let team = assignees.filter { entry in
+            state.agentInfo(entry.id).map(isFor) ?? false
         }
-        guard !team.isEmpty else { return .nobody }
+        guard !team.isEmpty else { return .noAgents }
         guard !isManual(state) else { return .chatsOnly }
         let skilled = team.filter { hasSkills($0.skills, state) }
         guard !skilled.isEmpty else { return .skills }
         let present = skilled.filter { isAvailable($0.id) }
-        guard !present.isEmpty else { return .absent }
-        guard present.contains(where: { load($0.id) < Int($0.maximum) }) else { return .full }
+        guard !present.isEmpty else { return .unavailable }
+        guard present.contains(where: { load($0.id) < Int($0.effectiveCaseLimit) }) else {
+            return .full
+        }
         let free = DispatchAgent.all(present.map(\.id), state)
             .filter { load($0.id) < maximum(of: $0) }
         guard !free.isEmpty else { return .keptForChat }

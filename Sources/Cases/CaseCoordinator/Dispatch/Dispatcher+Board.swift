@@ -6,19 +6,19 @@ import Primitives
 extension Dispatcher {
     /// Returns each agent's load, the number of waiting cases and the reasons why they can't be
     /// assigned. Nil until all shards have been read.
-    mutating func board(_ state: SystemState) -> DispatchBoard? {
+    mutating func status(_ state: SystemState) -> DispatchStatus? {
         guard knowsAll else { return nil }
-        if owners.version != state.directoryVersion {
-            owners = (state.directoryVersion, state.owners)
+        if assignees.version != state.directoryVersion {
+            assignees = (state.directoryVersion, state.assignees)
         }
-        var board = DispatchBoard()
-        for entry in owners.entries {
+        var board = DispatchStatus()
+        for entry in assignees.entries {
             board.agents.append(
-                DispatchBoard.Agent(
+                DispatchStatus.Agent(
                     id: entry.id,
                     presence: presence.state(of: entry.id, state, at: now),
-                    inHand: UInt32(clamping: load(of: entry.id)),
-                    maximum: entry.maximum
+                    activeCases: UInt32(clamping: load(of: entry.id)),
+                    caseLimit: entry.effectiveCaseLimit
                 )
             )
         }
@@ -26,13 +26,13 @@ extension Dispatcher {
             guard let line = waiting[lane], let oldest = line.map(\.queuedAt).min() else {
                 continue
             }
-            let found = DispatchBoard.Lane(
+            let found = DispatchStatus.Lane(
                 queue: QueueID(lane.queue.text),
                 team: lane.team.text.isEmpty ? nil : TeamID(lane.team.text),
                 waiting: UInt32(clamping: line.count),
                 oldest: oldest,
-                obstacle: lane.obstacle(
-                    owners.entries,
+                obstacle: lane.unassignedReason(
+                    assignees.entries,
                     state,
                     isAvailable: { presence.state(of: $0, state, at: now) == .available },
                     load: load,
@@ -55,17 +55,17 @@ extension Dispatcher {
     }
 }
 
-extension DispatchBoard {
+extension DispatchStatus {
     /// Returns whether a new chat in `queue` would ring at a person at once: the available agents
     /// have more capacity than the chats that wait already will take.
     package func hasCapacity(forChatIn queue: WorkQueue, _ state: SystemState) -> Bool {
         let lane = DispatchLane(chatIn: queue)
-        let free = agents.filter { $0.presence == .available && $0.inHand < $0.maximum }
+        let free = agents.filter { $0.presence == .available && $0.activeCases < $0.caseLimit }
         let fitting = Set(
             DispatchAgent.all(free.map(\.id), state).filter { lane.fits($0, state) }.map(\.id)
         )
         let capacity = free.filter { fitting.contains($0.id) }
-            .reduce(0) { $0 + Int($1.maximum - $1.inHand) }
+            .reduce(0) { $0 + Int($1.caseLimit - $1.activeCases) }
         return capacity > lanes.filter { $0.team == queue.team }.reduce(0) { $0 + Int($1.chats) }
     }
 }

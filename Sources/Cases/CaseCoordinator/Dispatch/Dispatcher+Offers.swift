@@ -9,7 +9,7 @@ extension Dispatcher {
     mutating func offers() -> [CoordinatorEffect] {
         guard knowsAll, !agents.isEmpty, waiting.count > 0 else { return [] }
         var free = agents.map { (agent: $0, load: load(of: $0.id)) }.filter {
-            $0.load < $0.agent.maximum && reserved(with: $0.agent.id).isEmpty
+            $0.load < $0.agent.caseLimit && reserved(with: $0.agent.id).isEmpty
                 && isPresent($0.agent.id)
         }
         guard !free.isEmpty else { return [] }
@@ -39,7 +39,7 @@ extension Dispatcher {
             } else {
                 heads.remove(at: next)
             }
-            let time = state.queue(item.queue)?.offerTime ?? SystemLimits.offerTimeDefault
+            let time = state.queue(item.queue)?.acceptTimeout ?? SystemLimits.acceptTimeoutDefault
             effects.append(
                 .send(
                     item.id.shard,
@@ -61,8 +61,8 @@ extension Dispatcher {
     ///
     /// A widget's chat holds up only other such chats. They come before all other cases, so a
     /// stranger who keeps one ringing would otherwise stop every assignment.
-    func mustAnswer(_ agent: PrincipalID, before lane: DispatchLane) -> Bool {
-        let theirs = inHand[TextKey(agent.rawValue)] ?? []
+    func mustAnswer(_ agent: UserID, before lane: DispatchLane) -> Bool {
+        let theirs = activeCases[TextKey(agent.rawValue)] ?? []
         return theirs.contains { id in
             guard let item = cases[id], item.isRinging else { return false }
             return lane.isChat || item.ringsUntil == nil
@@ -70,8 +70,8 @@ extension Dispatcher {
     }
 
     /// Returns true if the agent must accept one of their cases before they get another.
-    func mustAccept(_ agent: PrincipalID) -> Bool {
-        let theirs = inHand[TextKey(agent.rawValue)] ?? []
+    func mustAccept(_ agent: UserID) -> Bool {
+        let theirs = activeCases[TextKey(agent.rawValue)] ?? []
         let unaccepted = theirs.count { id in
             guard let item = cases[id] else { return false }
             return item.status == .assigned && !item.isRinging
@@ -113,7 +113,7 @@ extension Dispatcher {
 
     /// Returns true if the agent recently declined the case, or let its offer expire. After
     /// `declineTicks`, the agent may be offered it again.
-    func hasDeclined(_ agent: PrincipalID, _ id: CaseID) -> Bool {
+    func hasDeclined(_ agent: UserID, _ id: CaseID) -> Bool {
         guard let tick = declines[id]?[TextKey(agent.rawValue)] else { return false }
         return tick + PlannerLimits.declineTicks > ticks
     }

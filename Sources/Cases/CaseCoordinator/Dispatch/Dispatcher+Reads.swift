@@ -4,7 +4,7 @@ import Primitives
 
 /// Keeps the dispatcher's copy of the waiting and active cases up to date.
 extension Dispatcher {
-    /// Schedules a read of a shard whose cases started waiting or changed owner.
+    /// Schedules a read of a shard whose cases started waiting or changed assignee.
     mutating func changed(_ shard: ShardID, _ attempts: inout UInt64) -> [CoordinatorEffect] {
         let position = Int(shard.rawValue)
         guard position < shards.count else { return [] }
@@ -76,7 +76,7 @@ extension Dispatcher {
     private mutating func note(_ item: DispatchCase) {
         var item = item
         if item.ringsUntil ?? now <= now { item.ringsUntil = nil }
-        set(item.isInHand || item.waits ? item : nil, item.id)
+        set(item.isActive || item.waits ? item : nil, item.id)
     }
 
     /// Moves the chats whose time to ring is over to their place among the other cases.
@@ -94,7 +94,7 @@ extension Dispatcher {
 
     mutating func set(_ new: DispatchCase?, _ id: CaseID) {
         if let old = cases[id] {
-            if old.isInHand, let owner = old.owner { removeLoad(id, owner) }
+            if old.isActive, let assignee = old.assignee { removeLoad(id, assignee) }
             if old.waits { dequeue(old) }
         }
         cases[id] = new
@@ -103,26 +103,26 @@ extension Dispatcher {
             return
         }
         if let agent = new.declinedBy { noteDecline(id, agent) }
-        if new.isInHand, let owner = new.owner { addLoad(id, owner) }
+        if new.isActive, let assignee = new.assignee { addLoad(id, assignee) }
         if new.waits, !isReserved(id) { enqueue(new) }
     }
 
-    mutating func noteDecline(_ id: CaseID, _ agent: PrincipalID) {
+    mutating func noteDecline(_ id: CaseID, _ agent: UserID) {
         var known = declines[id] ?? [:]
         known[TextKey(agent.rawValue)] = ticks
         declines[id] = known
     }
 
-    private mutating func addLoad(_ id: CaseID, _ owner: PrincipalID) {
-        var theirs = inHand[TextKey(owner.rawValue)] ?? []
+    private mutating func addLoad(_ id: CaseID, _ assignee: UserID) {
+        var theirs = activeCases[TextKey(assignee.rawValue)] ?? []
         theirs.insert(id)
-        inHand[TextKey(owner.rawValue)] = theirs
+        activeCases[TextKey(assignee.rawValue)] = theirs
     }
 
-    private mutating func removeLoad(_ id: CaseID, _ owner: PrincipalID) {
-        var theirs = inHand[TextKey(owner.rawValue)] ?? []
+    private mutating func removeLoad(_ id: CaseID, _ assignee: UserID) {
+        var theirs = activeCases[TextKey(assignee.rawValue)] ?? []
         theirs.remove(id)
-        inHand[TextKey(owner.rawValue)] = theirs.isEmpty ? nil : theirs
+        activeCases[TextKey(assignee.rawValue)] = theirs.isEmpty ? nil : theirs
     }
 
     mutating func enqueue(_ item: DispatchCase) {

@@ -8,19 +8,23 @@ extension Dispatcher {
     /// times out. Returns nil if the agent's case count is not known yet; the caller should retry.
     ///
     /// Repeated reservations for the same case, for example after a lost response, count once.
-    mutating func reserve(for agent: PrincipalID, _ caseID: CaseID) -> Capacity? {
+    mutating func reserve(for agent: UserID, _ caseID: CaseID) -> Capacity? {
         guard knowsAll, Int(caseID.shard.rawValue) < shards.count,
-            let entry = state.principal(agent)
+            let entry = state.user(agent)
         else { return nil }
         let key = TextKey(agent.rawValue)
-        let others = (inHand[key] ?? []).subtracting([caseID])
-        guard others.union(reserved(with: agent)).subtracting([caseID]).count < Int(entry.maximum)
+        let others = (activeCases[key] ?? []).subtracting([caseID])
+        guard
+            others.union(reserved(with: agent)).subtracting([caseID]).count
+                < Int(entry.effectiveCaseLimit)
         else {
             // The count above may be too high: assignments in flight can fail, and the agent may
             // have finished cases meanwhile. Return `.full` only once the count is confirmed,
             // because that refusal is final. Until then return nil, so that the caller retries.
-            let isFull = others.count >= Int(entry.maximum) && confirmOwnership(others, key, caseID)
-            return isFull ? .full(maximum: entry.maximum) : nil
+            let isFull =
+                others.count >= Int(entry.effectiveCaseLimit)
+                && confirmOwnership(others, key, caseID)
+            return isFull ? .full(maximum: entry.effectiveCaseLimit) : nil
         }
         limitChecks[key] = nil
         return .reserved(Reservation(epoch: epoch, number: take(caseID, for: agent)))
@@ -63,14 +67,14 @@ extension Dispatcher {
         return false
     }
 
-    func load(of agent: PrincipalID) -> Int {
-        let theirs = inHand[TextKey(agent.rawValue)] ?? []
+    func load(of agent: UserID) -> Int {
+        let theirs = activeCases[TextKey(agent.rawValue)] ?? []
         guard holds.count > 0 else { return theirs.count }
         return theirs.union(reserved(with: agent)).count
     }
 
     /// Returns the cases for which the agent has reservations.
-    func reserved(with agent: PrincipalID) -> [CaseID] {
+    func reserved(with agent: UserID) -> [CaseID] {
         #if CASECLUSTER_FAULTS
         if DeliberateFault.forgetsReservations.isOn { return [] }
         #endif
@@ -81,7 +85,7 @@ extension Dispatcher {
         holds.first { $0.caseID == id } != nil
     }
 
-    mutating func take(_ id: CaseID, for agent: PrincipalID) -> UInt64 {
+    mutating func take(_ id: CaseID, for agent: UserID) -> UInt64 {
         if let item = cases[id], item.waits { dequeue(item) }
         lastHold += 1
         holds[lastHold] = Hold(agent: agent, caseID: id, sinceTick: ticks)

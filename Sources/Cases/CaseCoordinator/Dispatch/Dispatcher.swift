@@ -42,7 +42,7 @@ struct Dispatcher: Sendable {
 
     /// A reservation of an agent's capacity for one case.
     struct Hold: Sendable {
-        var agent: PrincipalID
+        var agent: UserID
         var caseID: CaseID
         var sinceTick: UInt64
         /// The dispatcher numbers its reads of each shard. This is the number of the first read
@@ -62,15 +62,15 @@ struct Dispatcher: Sendable {
     var agents: [DispatchAgent] = []
     var directoryVersion: UInt64?
     /// Tracks which staff members are currently present.
-    var presence: PresenceBook
-    /// The principals who may own cases, cached for `board`. `version` is the directory version at
+    var presence: PresenceTracker
+    /// The users who may own cases, cached for `board`. `version` is the directory version at
     /// which they were read.
-    var owners: (version: UInt64, entries: [DirectoryEntry]) = (0, [])
+    var assignees: (version: UInt64, entries: [UserRecord]) = (0, [])
     var shards: [Shard]
     var unknownShards: Int
     var cases = Table<CaseID, DispatchCase>()
-    /// The cases with status `assigned` or `open`, by owner.
-    var inHand = Table<TextKey, Set<CaseID>>()
+    /// The cases with status `assigned` or `open`, by assignee.
+    var activeCases = Table<TextKey, Set<CaseID>>()
     /// For each agent who appears to be at their case limit, the shard reads that must confirm
     /// this. The dispatcher waits for those reads before it refuses the agent another case.
     var limitChecks = Table<TextKey, LimitCheck>()
@@ -90,7 +90,7 @@ struct Dispatcher: Sendable {
 
     init(epoch: Epoch, shardCount: Int, presence times: PresenceTimes) {
         self.epoch = epoch
-        presence = PresenceBook(times)
+        presence = PresenceTracker(times)
         shards = [Shard](repeating: Shard(), count: shardCount)
         unknownShards = shardCount
     }
@@ -113,7 +113,7 @@ struct Dispatcher: Sendable {
         endings.tick()
         reads.tick()
         if directoryVersion != state.directoryVersion {
-            presence.keep { state.principal($0)?.role.mayOwn == true }
+            presence.keep { state.user($0)?.role.mayOwn == true }
             directoryVersion = state.directoryVersion
             self.state = state
             agents = DispatchAgent.willing(state)
@@ -170,7 +170,7 @@ struct Dispatcher: Sendable {
         return work(&attempts)
     }
 
-    func isPresent(_ id: PrincipalID) -> Bool {
+    func isPresent(_ id: UserID) -> Bool {
         presence.absence(of: id, state, at: now) == nil
     }
 }

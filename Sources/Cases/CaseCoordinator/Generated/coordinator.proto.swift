@@ -6,34 +6,34 @@ import Primitives
 
 /// A node's request to the coordinator.
 package enum CoordinatorQuestion: Hashable, Sendable, ProtoMessage {
-    /// Asks whether an agent has capacity for this case. The response is `AssignmentFacts`. If the
+    /// Asks whether an agent has capacity for this case. The response is `AssignmentContext`. If the
     /// agent is taking the case from a colleague, the response also says whether that colleague is
     /// present.
-    case room(PrincipalID, CaseID, from: PrincipalID? = nil)
+    case capacity(UserID, CaseID, from: UserID? = nil)
     /// Reports that a command with a reservation was applied or refused. The response is empty.
     case used(Reservation, wasAccepted: Bool)
-    /// Requests the agents' loads and the waiting cases. The response is a `DispatchBoard`.
-    case board
+    /// Requests the agents' loads and the waiting cases. The response is a `DispatchStatus`.
+    case status
     /// Reports that a person is viewing a case. The response lists the other viewers as
-    /// `LookerNames`.
-    case look(PrincipalID, CaseID)
+    /// `ViewerNames`.
+    case view(UserID, CaseID)
     /// Reports the people who are active on a node. The response is the cluster-wide `Absences`.
     case presence(PresenceReport)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
         switch self {
-        case .room: 1
+        case .capacity: 1
         case .used: 2
-        case .board: 3
-        case .look: 4
+        case .status: 3
+        case .view: 4
         case .presence: 5
         }
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
         switch self {
-        case .room(let value1, let value2, let value3):
+        case .capacity(let value1, let value2, let value3):
             let end = writer.count
             writer.optional(3, value3)
             writer.plain(2, value2)
@@ -44,10 +44,10 @@ package enum CoordinatorQuestion: Hashable, Sendable, ProtoMessage {
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(2, since: end)
-        case .board:
+        case .status:
             let end = writer.count
             writer.nest(3, since: end)
-        case .look(let value1, let value2):
+        case .view(let value1, let value2):
             let end = writer.count
             writer.plain(2, value2)
             writer.plain(1, value1)
@@ -61,7 +61,7 @@ package enum CoordinatorQuestion: Hashable, Sendable, ProtoMessage {
         switch reader.field {
         case 1:
             let outer = try reader.enter()
-            self = .room(try reader.plain(1), try reader.plain(2), from: try reader.optional(3))
+            self = .capacity(try reader.plain(1), try reader.plain(2), from: try reader.optional(3))
             try reader.leave(outer)
             try reader.advance()
         case 2:
@@ -71,12 +71,12 @@ package enum CoordinatorQuestion: Hashable, Sendable, ProtoMessage {
             try reader.advance()
         case 3:
             let outer = try reader.enter()
-            self = .board
+            self = .status
             try reader.leave(outer)
             try reader.advance()
         case 4:
             let outer = try reader.enter()
-            self = .look(try reader.plain(1), try reader.plain(2))
+            self = .view(try reader.plain(1), try reader.plain(2))
             try reader.leave(outer)
             try reader.advance()
         case 5:
@@ -87,11 +87,11 @@ package enum CoordinatorQuestion: Hashable, Sendable, ProtoMessage {
 }
 
 /// The names of the people who are viewing a case, as sent between nodes.
-package struct LookerNames: Hashable, Sendable, ProtoMessage {
-    package var names: [PrincipalID]
+package struct ViewerNames: Hashable, Sendable, ProtoMessage {
+    package var names: [UserID]
 
     package init(
-        names: [PrincipalID] = []
+        names: [UserID] = []
     ) {
         self.names = names
     }
@@ -169,7 +169,7 @@ package struct PresenceSign: Hashable, Sendable, ProtoMessage {
         }
     }
 
-    package var id: PrincipalID
+    package var id: UserID
     /// The time since the person's last activity. Nil if there was none.
     package var idle: TimeSpan?
     /// The time since the person closed their last browser tab that was connected to this node. Zero
@@ -178,7 +178,7 @@ package struct PresenceSign: Hashable, Sendable, ProtoMessage {
     package var typing: [PresenceSign.Typing]
 
     package init(
-        id: PrincipalID,
+        id: UserID,
         idle: TimeSpan? = nil,
         closed: TimeSpan? = nil,
         typing: [PresenceSign.Typing] = []
@@ -206,14 +206,14 @@ package struct PresenceSign: Hashable, Sendable, ProtoMessage {
 
 /// An absent person who is allowed to own cases.
 package struct Absence: Hashable, Sendable, ProtoMessage {
-    package var id: PrincipalID
+    package var id: UserID
     package var since: Timestamp
     /// The cases in which the person was typing before they closed the web UI. The person may return
     /// to these cases shortly.
     package var typedOn: [CaseID]
 
     package init(
-        id: PrincipalID,
+        id: UserID,
         since: Timestamp,
         typedOn: [CaseID] = []
     ) {
@@ -255,32 +255,32 @@ package struct Absences: Hashable, Sendable, ProtoMessage {
 }
 
 /// Agents' loads and waiting cases, as the coordinator knows them.
-package struct DispatchBoard: Hashable, Sendable, ProtoMessage {
+package struct DispatchStatus: Hashable, Sendable, ProtoMessage {
     /// A person or AI agent that may own cases.
     package struct Agent: Hashable, Sendable, ProtoMessage {
-        package var id: PrincipalID
+        package var id: UserID
         /// Whether the agent is present and accepts new cases.
         package var presence: Presence
         /// The number of the agent's assigned and open cases.
-        package var inHand: UInt32
+        package var activeCases: UInt32
         /// The agent's maximum number of cases.
-        package var maximum: UInt32
+        package var caseLimit: UInt32
 
         package init(
-            id: PrincipalID,
+            id: UserID,
             presence: Presence,
-            inHand: UInt32 = 0,
-            maximum: UInt32 = 0
+            activeCases: UInt32 = 0,
+            caseLimit: UInt32 = 0
         ) {
             self.id = id
             self.presence = presence
-            self.inHand = inHand
-            self.maximum = maximum
+            self.activeCases = activeCases
+            self.caseLimit = caseLimit
         }
 
         package func writeFields(to writer: inout ProtoWriter) {
-            writer.plain(4, self.maximum)
-            writer.plain(3, self.inHand)
+            writer.plain(4, self.caseLimit)
+            writer.plain(3, self.activeCases)
             writer.plain(2, self.presence)
             writer.plain(1, self.id)
         }
@@ -288,8 +288,8 @@ package struct DispatchBoard: Hashable, Sendable, ProtoMessage {
         package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
             self.id = try reader.plain(1)
             self.presence = try reader.plain(2)
-            self.inHand = try reader.plain(3)
-            self.maximum = try reader.plain(4)
+            self.activeCases = try reader.plain(3)
+            self.caseLimit = try reader.plain(4)
         }
     }
 
@@ -303,7 +303,7 @@ package struct DispatchBoard: Hashable, Sendable, ProtoMessage {
         /// The time at which the first of these cases began waiting.
         package var oldest: Timestamp
         /// The reason why no agent can take the cases. Nil if an agent can.
-        package var obstacle: Obstacle?
+        package var obstacle: UnassignedReason?
         /// The number of live chats among the waiting cases.
         package var chats: UInt32
 
@@ -312,7 +312,7 @@ package struct DispatchBoard: Hashable, Sendable, ProtoMessage {
             team: TeamID? = nil,
             waiting: UInt32 = 0,
             oldest: Timestamp,
-            obstacle: Obstacle? = nil,
+            obstacle: UnassignedReason? = nil,
             chats: UInt32 = 0
         ) {
             self.queue = queue
@@ -343,13 +343,13 @@ package struct DispatchBoard: Hashable, Sendable, ProtoMessage {
     }
 
     /// Sorted by name.
-    package var agents: [DispatchBoard.Agent]
+    package var agents: [DispatchStatus.Agent]
     /// Sorted by queue.
-    package var lanes: [DispatchBoard.Lane]
+    package var lanes: [DispatchStatus.Lane]
 
     package init(
-        agents: [DispatchBoard.Agent] = [],
-        lanes: [DispatchBoard.Lane] = []
+        agents: [DispatchStatus.Agent] = [],
+        lanes: [DispatchStatus.Lane] = []
     ) {
         self.agents = agents
         self.lanes = lanes
@@ -372,7 +372,7 @@ package struct DispatchCase: Hashable, Sendable, ProtoMessage {
     /// The case ID, which also identifies the shard.
     package var id: CaseID
     package var status: CaseStatus
-    package var owner: PrincipalID?
+    package var assignee: UserID?
     /// The queue that the case belongs to.
     package var queue: QueueID
     /// The queue's team.
@@ -380,16 +380,16 @@ package struct DispatchCase: Hashable, Sendable, ProtoMessage {
     package var priority: Priority
     /// The time at which the case entered its queue.
     package var queuedAt: Timestamp
-    /// The previous owner's role, if the case returned to its queue because that owner was absent.
+    /// The previous assignee's role, if the case returned to its queue because that assignee was absent.
     package var returnedFrom: Role?
     /// True if the case has an active alert to supervisors.
-    package var needsHelp: Bool
-    /// True if the case is offered to its owner, who has not accepted it yet.
+    package var hasAlert: Bool
+    /// True if the case is offered to its assignee, who has not accepted it yet.
     package var isRinging: Bool
     /// The target of the current escalation, if any.
     package var escalationTarget: EscalationTarget?
     /// The last agent who declined the case or let its offer expire, if known.
-    package var declinedBy: PrincipalID?
+    package var declinedBy: UserID?
     /// The time until which a live chat comes before other cases. See `CaseRecord.ringsUntil`.
     package var ringsUntil: Timestamp?
     /// True for a chat that has not ended, in a widget or in another system.
@@ -398,28 +398,28 @@ package struct DispatchCase: Hashable, Sendable, ProtoMessage {
     package init(
         id: CaseID,
         status: CaseStatus,
-        owner: PrincipalID? = nil,
+        assignee: UserID? = nil,
         queue: QueueID,
         team: TeamID,
         priority: Priority,
         queuedAt: Timestamp,
         returnedFrom: Role? = nil,
-        needsHelp: Bool = false,
+        hasAlert: Bool = false,
         isRinging: Bool = false,
         escalationTarget: EscalationTarget? = nil,
-        declinedBy: PrincipalID? = nil,
+        declinedBy: UserID? = nil,
         ringsUntil: Timestamp? = nil,
         isChat: Bool = false
     ) {
         self.id = id
         self.status = status
-        self.owner = owner
+        self.assignee = assignee
         self.queue = queue
         self.team = team
         self.priority = priority
         self.queuedAt = queuedAt
         self.returnedFrom = returnedFrom
-        self.needsHelp = needsHelp
+        self.hasAlert = hasAlert
         self.isRinging = isRinging
         self.escalationTarget = escalationTarget
         self.declinedBy = declinedBy
@@ -433,13 +433,13 @@ package struct DispatchCase: Hashable, Sendable, ProtoMessage {
         writer.optional(12, self.declinedBy)
         writer.optional(11, self.escalationTarget)
         writer.plain(10, self.isRinging)
-        writer.plain(9, self.needsHelp)
+        writer.plain(9, self.hasAlert)
         writer.optional(8, self.returnedFrom)
         writer.plain(7, self.queuedAt)
         writer.plain(6, self.priority)
         writer.plain(5, self.team)
         writer.plain(4, self.queue)
-        writer.optional(3, self.owner)
+        writer.optional(3, self.assignee)
         writer.plain(2, self.status)
         writer.plain(1, self.id)
     }
@@ -447,13 +447,13 @@ package struct DispatchCase: Hashable, Sendable, ProtoMessage {
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.id = try reader.plain(1)
         self.status = try reader.plain(2)
-        self.owner = try reader.optional(3)
+        self.assignee = try reader.optional(3)
         self.queue = try reader.plain(4)
         self.team = try reader.plain(5)
         self.priority = try reader.plain(6)
         self.queuedAt = try reader.plain(7)
         self.returnedFrom = try reader.optional(8)
-        self.needsHelp = try reader.plain(9)
+        self.hasAlert = try reader.plain(9)
         self.isRinging = try reader.plain(10)
         self.escalationTarget = try reader.optional(11)
         self.declinedBy = try reader.optional(12)

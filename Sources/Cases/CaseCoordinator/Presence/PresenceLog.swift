@@ -23,14 +23,14 @@ package struct PresenceLog: Sendable {
     }
 
     private let times: PresenceTimes
-    private var people: [PrincipalID: Person] = [:]
+    private var people: [UserID: Person] = [:]
 
     package init(_ times: PresenceTimes = PresenceTimes()) { self.times = times }
 
     /// Records a keystroke or click. `typed` is the case in which the person is typing, if any.
     /// Returns true if they had been idle for a while; the caller must then notify the coordinator
     /// immediately.
-    package mutating func acted(_ id: PrincipalID, on typed: CaseID?, at now: Timestamp) -> Bool {
+    package mutating func acted(_ id: UserID, on typed: CaseID?, at now: Timestamp) -> Bool {
         var person = people[id] ?? Person()
         let pause = TimeSpan(milliseconds: times.quiet.milliseconds / 2)
         let hasReturned = person.activeAt.map { $0 + pause <= now } ?? true
@@ -48,18 +48,18 @@ package struct PresenceLog: Sendable {
     }
 
     /// Clears the activity of a person who has gone offline.
-    package mutating func left(_ id: PrincipalID) {
+    package mutating func left(_ id: UserID) {
         guard let desks = people[id]?.desks else { return }
         people[id] = Person(desks: desks)
     }
 
     /// Records that the person opened the web UI in a browser.
-    package mutating func opened(_ id: PrincipalID) {
+    package mutating func opened(_ id: UserID) {
         people[id, default: Person()].desks += 1
     }
 
     /// Records that the person closed the web UI in one browser, or that the browser disconnected.
-    package mutating func closed(_ id: PrincipalID, at now: Timestamp) {
+    package mutating func closed(_ id: UserID, at now: Timestamp) {
         guard let desks = people[id]?.desks, desks > 0 else { return }
         people[id]?.desks = desks - 1
         people[id]?.closedAt = now
@@ -67,7 +67,7 @@ package struct PresenceLog: Sendable {
 
     /// Records that a person is in a call or chat, or has left it.
     package mutating func talked(
-        _ id: PrincipalID,
+        _ id: UserID,
         in contact: String,
         hasEnded: Bool,
         at now: Timestamp
@@ -98,7 +98,7 @@ package struct PresenceLog: Sendable {
     }
 
     /// Returns one person's recent activity, for this node's presence report to the coordinator.
-    package func sign(of id: PrincipalID, at now: Timestamp) -> PresenceSign? {
+    package func sign(of id: UserID, at now: Timestamp) -> PresenceSign? {
         guard let person = people[id] else { return nil }
         func age(_ time: Timestamp) -> TimeSpan {
             TimeSpan(milliseconds: max(0, now.rawValue - time.rawValue))

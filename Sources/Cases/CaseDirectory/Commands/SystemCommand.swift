@@ -19,10 +19,10 @@ extension SystemCommand {
 /// They are checked before a command is proposed and again when it is applied, because the
 /// directory may change in between.
 package enum SystemAccess {
-    /// Returns whether the principal may run the command. The cluster's own commands have no
-    /// principal and are not checked.
-    package static func permits(_ command: SystemCommand, by entry: DirectoryEntry) -> Bool {
-        let (principal, role) = (entry.id, entry.role)
+    /// Returns whether the user may run the command. The cluster's own commands have no
+    /// user and are not checked.
+    package static func permits(_ command: SystemCommand, by entry: UserRecord) -> Bool {
+        let (user, role) = (entry.id, entry.role)
         return switch command {
         case .addMember, .updateMember, .drainMember, .removeMember, .replaceMember, .setSettings,
             .raiseClusterVersion, .issueToken, .revokeToken, .putBackup, .stopBackup, .requestDrill,
@@ -31,13 +31,13 @@ package enum SystemAccess {
             entry.isAdmin
         case .setPresence(let subject, _):
             role == .supervisor
-                || role.mayOwn && TextKey(subject.rawValue) == TextKey(principal.rawValue)
+                || role.mayOwn && TextKey(subject.rawValue) == TextKey(user.rawValue)
         case .setPreferences(let subject, let preferences):
-            (entry.isAdmin || TextKey(subject.rawValue) == TextKey(principal.rawValue))
+            (entry.isAdmin || TextKey(subject.rawValue) == TextKey(user.rawValue))
                 && (role.hasTeams || role == .admin || !preferences.reachesCustomers)
         case .beginSession(let token):
-            TextKey(token.principal.rawValue) == TextKey(principal.rawValue)
-        case .endSession(let subject, _): TextKey(subject.rawValue) == TextKey(principal.rawValue)
+            TextKey(token.user.rawValue) == TextKey(user.rawValue)
+        case .endSession(let subject, _): TextKey(subject.rawValue) == TextKey(user.rawValue)
         case .putItem(.article(let article), _):
             entry.mayPublish || role == .agent && !article.isPublic
         case .putView(let view, _), .removeView(let view): view.isEditable(by: entry)
@@ -52,11 +52,11 @@ package enum SystemAccess {
 }
 
 extension SystemState {
-    /// Returns the reason why the principal may not run the command, or nil if it is permitted.
-    package func refusal(of command: SystemCommand, by principal: PrincipalID?) -> SystemRefusal? {
-        guard let principal else { return nil }
-        guard let entry = self.principal(principal) else {
-            return .notFound(field: "principal", id: principal.rawValue)
+    /// Returns the reason why the user may not run the command, or nil if it is permitted.
+    package func refusal(of command: SystemCommand, by user: UserID?) -> SystemRefusal? {
+        guard let user else { return nil }
+        guard let entry = self.user(user) else {
+            return .notFound(field: "user", id: user.rawValue)
         }
         if case .putItem(.article(let new), _) = command, article(new.name)?.isPublic == true,
             !entry.mayPublish

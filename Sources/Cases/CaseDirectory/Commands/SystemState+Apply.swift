@@ -40,7 +40,7 @@ extension SystemState {
             return known.requestHash == scope.requestHash ? known.result : .refused(.keyReused)
         }
         dropExpiredResults()
-        let holder = SHA256Digest(hashing: Array(scope.principal.rawValue.utf8)).prefix64
+        let holder = SHA256Digest(hashing: Array(scope.user.rawValue.utf8)).prefix64
         guard results.hasCapacity(for: holder, limit: SystemLimits.resultsMax) else {
             // A thief may have used up the keys of the only admin. A repeated revocation does no harm.
             if case .revokeToken = stamped.command {
@@ -67,9 +67,9 @@ extension SystemState {
 
     /// Validates a command's idempotency key, and checks that the key belongs to the caller. If
     /// this check fails, the refusal is not stored under the key.
-    private func refusal(of scope: IdempotencyScope, by principal: PrincipalID?) -> SystemRefusal? {
-        guard let principal, TextKey(principal.rawValue) == TextKey(scope.principal.rawValue) else {
-            return .invalid(field: "principal", reason: "is not the one whose key it is")
+    private func refusal(of scope: IdempotencyScope, by user: UserID?) -> SystemRefusal? {
+        guard let user, TextKey(user.rawValue) == TextKey(scope.user.rawValue) else {
+            return .invalid(field: "user", reason: "is not the one whose key it is")
         }
         guard scope.method.utf8.count <= SystemLimits.methodBytesMax else {
             return .tooLong(field: "method", limit: UInt32(SystemLimits.methodBytesMax))
@@ -101,7 +101,7 @@ extension SystemState {
             if let condition = stamped.condition { try check(condition, for: stamped.command) }
             try checkOwnAccess(stamped.command, by: stamped.by)
             let row = isAudited(stamped) ? auditedRow(of: stamped.command) : nil
-            let role = stamped.by.flatMap { principal($0)?.role } ?? .system
+            let role = stamped.by.flatMap { user($0)?.role } ?? .system
             let subject = try perform(
                 stamped.command,
                 by: stamped.by,
@@ -144,12 +144,12 @@ extension SystemState {
             guard viewTable[TextKey(new.name)]?.view.name != new.view.name else {
                 throw .exists(field: "view.name", id: new.view.name)
             }
-        case (.isNew, .putItem), (.isNew, .putPrincipal), (.isNew, .putMailbox):
+        case (.isNew, .putItem), (.isNew, .putUser), (.isNew, .putMailbox):
             if let (type, name) = command.target, auditedRow(of: command)?.record != nil {
                 throw type.directoryKind.exists(name)
             }
         case (.isNew, _): break  // No other command overwrites an entry.
-        case (.wasRemoved, .putPrincipal(let entry)):
+        case (.wasRemoved, .putUser(let entry)):
             guard formerNames[TextKey(entry.id.rawValue)] != nil else {
                 throw .notFound(field: "name", id: entry.id.rawValue)
             }
@@ -163,11 +163,11 @@ extension SystemState {
     }
 
     /// Executes a command, or throws before changing anything. The flag `returns` allows the
-    /// command to bring back a principal that was removed.
+    /// command to bring back a user that was removed.
     /// - Returns: the id of the changed entry, or an empty string if there is none.
     mutating func perform(
         _ command: SystemCommand,
-        by actor: PrincipalID?,
+        by actor: UserID?,
         index: LogIndex,
         returns: Bool
     ) throws(SystemRefusal) -> String {
@@ -205,8 +205,8 @@ extension SystemState {
         case .restore(let restoration, let id, let members, let keepsTokens):
             try restore(restoration, as: id, members, keepsTokens: keepsTokens)
         case .openCluster(let sendsWaiting): try open(sendsWaiting: sendsWaiting)
-        case .putPrincipal(let entry): try put(entry, by: actor, index: index, returns: returns)
-        case .removePrincipal(let id): try remove(id, index: index)
+        case .putUser(let entry): try put(entry, by: actor, index: index, returns: returns)
+        case .removeUser(let id): try remove(id, index: index)
         case .setPresence(let id, let presence): try set(presence, of: id, by: actor)
         case .setPreferences(let id, let preferences): try set(preferences, of: id, index: index)
         case .beginNotification(let id): try beginNotification(to: id)
@@ -227,8 +227,8 @@ extension SystemState {
             try plan(number, boundary: boundary, epoch: epoch)
         case .nightShardDone(let number, let shard, _): try nightDone(number, shard: shard)
         case .nightFinished(let number, _): try finish(number)
-        case .noticeShardDone(let principal, let generation, let shard, _):
-            try markNotified(principal, generation: generation, shard: shard)
+        case .noticeShardDone(let user, let generation, let shard, _):
+            try markNotified(user, generation: generation, shard: shard)
         case .raiseClusterVersion(let version): try raise(to: version)
         case .reportVersion(let node, let known): try report(known, of: node)
         }

@@ -15,16 +15,16 @@ extension SystemState {
     /// Stores the article as its next version, unless nothing differs.
     mutating func put(
         _ article: ArticleRecord,
-        by author: PrincipalID?
+        by author: UserID?
     ) throws(SystemRefusal) -> String {
         var new = article
         try new.validate(in: self)
         try checkCapacity(for: new)
         let old = self.article(new.name)
         if old == nil, articleTable.count >= SystemLimits.articlesOpenMax, let author,
-            principal(author)?.mayPublish == false
+            user(author)?.mayPublish == false
         {
-            let own = articleTable.count(where: { $0.changedBy == author })
+            let own = articleTable.count(where: { $0.updatedBy == author })
             try Validation.count(own + 1, max: SystemLimits.articlesOfAgentMax, field: "articles")
         }
         if new.version != 0, new.version != old?.version {
@@ -32,14 +32,14 @@ extension SystemState {
             throw .articleChanged(current: old.version)
         }
         if let old {
-            (new.version, new.changedBy, new.changedAt) = (
-                old.version, old.changedBy, old.changedAt
+            (new.version, new.updatedBy, new.updatedAt) = (
+                old.version, old.updatedBy, old.updatedAt
             )
             new.textVersions = old.textVersions
             guard new.encodedBytes != old.encodedBytes else { return new.name }
             store(.articleVersion(old))
         }
-        (new.version, new.changedBy, new.changedAt) = ((old?.version ?? 0) + 1, author, meta.now)
+        (new.version, new.updatedBy, new.updatedAt) = ((old?.version ?? 0) + 1, author, meta.now)
         if old?.hasWords(of: new) != true {
             let earlier = (old?.textVersions ?? []).suffix(Int(SystemLimits.articleVersionsKept))
             new.textVersions = earlier + [new.version]
@@ -56,7 +56,7 @@ extension SystemState {
     mutating func add(
         _ question: String,
         toArticle name: String,
-        by author: PrincipalID?
+        by author: UserID?
     ) throws(SystemRefusal) -> String {
         guard var article = article(name) else { throw .notFound(field: "name", id: name) }
         guard question.utf8.contains(where: { $0 > 0x20 }) else {

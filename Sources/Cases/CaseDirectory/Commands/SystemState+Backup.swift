@@ -19,9 +19,9 @@ extension SystemState {
 
     mutating func report(_ problem: BackupProblem) throws(SystemRefusal) -> String {
         try changeBackup { record in
-            record.problems.removeAll { $0.node == problem.node }
+            record.problems.removeAll { $0.nodeID == problem.nodeID }
             if !problem.reason.isEmpty { record.problems.append(problem) }
-            record.problems.sort { $0.node < $1.node }
+            record.problems.sort { $0.nodeID < $1.nodeID }
         }
     }
 
@@ -37,7 +37,7 @@ extension SystemState {
                 return
             }
             record.drill = drill
-            if drill.finishedAt > .zero, drill.problem.isEmpty {
+            if drill.finishedAt > .zero, drill.error.isEmpty {
                 record.verifiedAt = drill.finishedAt
             }
         }
@@ -70,7 +70,7 @@ extension SystemState {
     /// recover lost customer replies. Mailboxes that report an error are not waited for.
     package var isOnHold: Bool {
         guard restoration != nil else { return false }
-        return isClosed || mailboxTable.count { $0.needsRereading && $0.problem.isEmpty } > 0
+        return isClosed || mailboxTable.count { $0.needsRereading && $0.error.isEmpty } > 0
     }
 
     /// Returns when an admin opened the restored cluster, or nil unless that was less than
@@ -106,13 +106,13 @@ extension SystemState {
         for record in members { erase(.member(record)) }
         place(founders: founders, of: identity)
         for var mailbox in mailboxes {
-            (mailbox.needsRereading, mailbox.problem) = (true, "")
+            (mailbox.needsRereading, mailbox.error) = (true, "")
             store(.mailbox(mailbox))
         }
         if !keepsTokens {
             // Revoke all tokens except customers'. Otherwise a token that was revoked after the
             // restore point would become valid again.
-            for entry in principals where entry.role != .requester { endTokens(of: entry.id) }
+            for entry in users where entry.role != .requester { endTokens(of: entry.id) }
             // Set all agents offline, so that no cases are assigned to them. Their tokens were just
             // revoked, so they can't sign in.
             for record in presences { erase(.presence(record)) }

@@ -2,15 +2,15 @@ import CaseModel
 import Primitives
 
 extension SystemState {
-    /// True while the setup link works: the directory has never held a principal besides the
+    /// True while the setup link works: the directory has never held a user besides the
     /// cluster's first admin. Once false, it stays false, because removed names are remembered.
     package var awaitsSetup: Bool {
-        principalTable.count == 1 && formerNames.count == 0 && restoration == nil
+        userTable.count == 1 && formerNames.count == 0 && restoration == nil
     }
 
     /// Adds the first account, all or nothing. The audit log names that account as the author.
     mutating func setUp(_ first: FirstAccount, index: LogIndex) throws(SystemRefusal) -> String {
-        guard awaitsSetup, principal(first.account.id) == nil,
+        guard awaitsSetup, user(first.account.id) == nil,
             var queue = queue(settings.defaultQueue), var team = team(queue.team)
         else { throw .alreadyInitialized }
         var account = first.account
@@ -20,7 +20,7 @@ extension SystemState {
         // Work on a copy, because a refused command must change nothing.
         var next = self
         for command: SystemCommand in [
-            .putPrincipal(account), .setSettings(first.settings), .put(team), .put(queue),
+            .putUser(account), .setSettings(first.settings), .put(team), .put(queue),
             .issueToken(first.token),
         ] {
             let row = next.auditedRow(of: command)

@@ -16,7 +16,7 @@ extension SystemState {
     mutating func put(
         _ row: SystemRecord,
         renaming oldName: String,
-        by actor: PrincipalID?
+        by actor: UserID?
     ) throws(SystemRefusal) -> String {
         guard let new = row.item else { throw Self.wrongKind }
         guard let old = try renamed(from: oldName, to: new) else { return try put(row, by: actor) }
@@ -62,13 +62,13 @@ extension SystemState {
 
     private mutating func put(
         _ row: SystemRecord,
-        by actor: PrincipalID?
+        by actor: UserID?
     ) throws(SystemRefusal) -> String {
         switch row {
         case .trigger(let trigger): return try place(trigger)
         case .blockedSender(let sender): return try block(sender, by: actor)
         case .article(let article): return try put(article, by: actor)
-        case .principal, .mailbox, .view: throw Self.wrongKind
+        case .user, .mailbox, .view: throw Self.wrongKind
         default: return try put(row.requiredItem)
         }
     }
@@ -85,13 +85,13 @@ extension SystemState {
     }
 
     mutating func remove(
-        _ subject: DirectoryChangeRecord.Subject,
+        _ subject: AuditEventRecord.Subject,
         named name: String
     ) throws(SystemRefusal) -> String {
         switch subject {
         case .trigger: return try removeTrigger(named: name)
         case .article: return try removeArticle(named: name)
-        case .principal, .view: throw Self.wrongKind
+        case .user, .view: throw Self.wrongKind
         default:
             guard let type = subject.itemType else { throw Self.wrongKind }
             return try remove(type, named: name)

@@ -6,10 +6,12 @@ extension SystemState {
     ///
     /// Without an address to send from, emails still enter the outbox. They wait there, and their
     /// cases show why.
-    package var mailFacts: MailFacts? {
-        guard !settings.mailRelay.isEmpty || mailboxTable.count > 0, let cluster else { return nil }
+    package var mailContext: MailContext? {
+        guard !settings.emailRelay.isEmpty || mailboxTable.count > 0, let cluster else {
+            return nil
+        }
         let domain = mailSender(for: settings.defaultQueue)?.address.split(separator: "@").last
-        return MailFacts(
+        return MailContext(
             domain: domain.map(String.init) ?? Self.unknownMailDomain,
             incarnation: cluster.incarnation
         )
@@ -22,10 +24,10 @@ extension SystemState {
     /// The name by which customers know the company. May be empty.
     package var companyName: String { companyName(for: settings.defaultQueue) }
 
-    /// The setting `centre-name`, else the display name of the queue, else that of the queue whose
+    /// The setting `company-name`, else the display name of the queue, else that of the queue whose
     /// address it uses. May be empty.
     package func companyName(for id: QueueID) -> String {
-        guard settings.centreName.isEmpty else { return settings.centreName }
+        guard settings.companyName.isEmpty else { return settings.companyName }
         let title = queue(id)?.title ?? ""
         return title.isEmpty ? mailSender(for: id)?.queue.title ?? "" : title
     }
@@ -33,10 +35,10 @@ extension SystemState {
     /// The help desk's own mail domains, in lower case. Unless the setting names them, they are those
     /// of the queues' addresses, without the domains at which anybody can get an address.
     package var mailDomains: [String] {
-        guard settings.mailDomains.isEmpty else { return settings.mailDomains }
+        guard settings.emailDomains.isEmpty else { return settings.emailDomains }
         let addresses = queues.flatMap(\.recipients).compactMap { ContactURI.address(in: $0) }
         return addresses.compactMap { $0.split(separator: "@").last.map(String.init) }
-            .filter { !PublicMailDomains.contains($0) }
+            .filter { !PublicEmailDomains.contains($0) }
     }
 
     /// Returns the queue and the address from which a queue's mails are sent.
@@ -56,7 +58,8 @@ extension SystemState {
                 guard let address = ContactURI.address(in: recipient) else { continue }
                 // If no mail relay is configured, mail can be sent only from the address of a
                 // connected mailbox.
-                if !settings.mailRelay.isEmpty || mailboxTable.count == 0 || mailbox(address) != nil
+                if !settings.emailRelay.isEmpty || mailboxTable.count == 0
+                    || mailbox(address) != nil
                 {
                     return (queue, address)
                 }
@@ -64,6 +67,6 @@ extension SystemState {
         }
         guard let mailbox = mailboxes.first, let queue = queue(id) ?? queue(settings.defaultQueue)
         else { return nil }
-        return (queue, mailbox.address)
+        return (queue, mailbox.email)
     }
 }

@@ -25,7 +25,7 @@ extension SystemState {
         store(.settings(settings))
         store(.team(TeamRecord(id: TeamID(Self.defaultID))))
         store(.queue(WorkQueue(id: QueueID(Self.defaultID), team: TeamID(Self.defaultID))))
-        store(.principal(DirectoryEntry(id: founding.admin, role: .admin)))
+        store(.user(UserRecord(id: founding.admin, role: .admin)))
         store(.token(accessToken(token, role: .admin)))
         store(Trigger.spamFilter.record)
         meta.directoryVersion += 1
@@ -82,10 +82,10 @@ extension SystemState {
                 try Self.checkDistinct(member, from: other)
             }
         }
-        try checkPrincipalID(founding.admin, field: "admin")
+        try checkUserID(founding.admin, field: "admin")
         let token = founding.adminToken
-        guard TextKey(token.principal.rawValue) == TextKey(founding.admin.rawValue) else {
-            throw .invalid(field: "admin_token.principal", reason: "is not the first admin")
+        guard TextKey(token.user.rawValue) == TextKey(founding.admin.rawValue) else {
+            throw .invalid(field: "admin_token.user", reason: "is not the first admin")
         }
         try checkNew(token)
     }

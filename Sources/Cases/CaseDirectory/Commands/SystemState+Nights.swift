@@ -2,11 +2,11 @@ import CaseModel
 import Primitives
 
 extension SystemState {
-    package var nextNightNumber: UInt64 { (lastNight?.number ?? 0) + 1 }
+    package var nextNightNumber: UInt64 { (lastArchiveRun?.number ?? 0) + 1 }
 
     /// The cutoff time of the last nightly run, or the cluster's creation time if there has been no
     /// run. The next run's cutoff must be later than this time.
-    package var nightsBehind: Timestamp { lastNight?.boundary ?? cluster?.createdAt ?? .zero }
+    package var nightsBehind: Timestamp { lastArchiveRun?.boundary ?? cluster?.createdAt ?? .zero }
 
     /// Automatic erasure of old cases is delayed by this many nightly runs. This gives an admin a
     /// week to notice a wrong retention setting or a wrong clock before data is lost.
@@ -19,7 +19,7 @@ extension SystemState {
     /// the latest. It subtracts the longest retention period that was configured in that run or
     /// since.
     package var erasureCutoff: Timestamp? {
-        let runs = nights.suffix(Self.erasureDelayNights + 1)
+        let runs = archiveRuns.suffix(Self.erasureDelayNights + 1)
         let periods = runs.map(\.eraseAfterYears) + [settings.eraseAfterYears]
         guard runs.count > Self.erasureDelayNights, !periods.contains(0), let first = runs.first,
             let longest = periods.max()
@@ -34,10 +34,10 @@ extension SystemState {
         boundary: Timestamp,
         epoch: Epoch
     ) throws(SystemRefusal) -> String {
-        if let last = lastNight, last.number == number, last.boundary == boundary {
+        if let last = lastArchiveRun, last.number == number, last.boundary == boundary {
             return "\(number)"  // This is a retry after a lost response.
         }
-        if let running = runningNight { throw .nightRunning(number: running.number) }
+        if let running = activeArchiveRun { throw .nightRunning(number: running.number) }
         guard number == nextNightNumber else { throw .wrongNight(expected: nextNightNumber) }
         guard boundary > nightsBehind else {
             throw .invalid(field: "boundary", reason: "is not after the last one")
@@ -55,10 +55,10 @@ extension SystemState {
                 )
             )
         )
-        if nights.count > SystemLimits.nightsKept { erase(.night(nights[0])) }
+        if archiveRuns.count > SystemLimits.archiveRunsKept { erase(.night(archiveRuns[0])) }
         dropEndedSessions()
         forgetExpiredCustomerSessions()
-        assert(runningNight?.number == number)
+        assert(activeArchiveRun?.number == number)
         return "\(number)"
     }
 
@@ -66,9 +66,9 @@ extension SystemState {
     /// finished, which means that the current command is a duplicate.
     private func open(_ number: UInt64) throws(SystemRefusal) -> NightRecord? {
         guard number > 0, number < nextNightNumber else {
-            throw .wrongNight(expected: lastNight?.number ?? 0)
+            throw .wrongNight(expected: lastArchiveRun?.number ?? 0)
         }
-        return runningNight.flatMap { $0.number == number ? $0 : nil }
+        return activeArchiveRun.flatMap { $0.number == number ? $0 : nil }
     }
 
     mutating func nightDone(_ number: UInt64, shard: ShardID) throws(SystemRefusal) -> String {

@@ -10,9 +10,9 @@ extension SystemLimits {
 // them on.
 extension SystemState {
     /// The people who get email notifications, sorted by name.
-    package var notificationRecipients: [(person: DirectoryEntry, mark: NotificationMark)] {
+    package var notificationRecipients: [(person: UserRecord, mark: NotificationMark)] {
         markTable.sorted.compactMap { mark in
-            guard let person = principal(mark.principal), person.hasEmailNotifications,
+            guard let person = user(mark.user), person.hasEmailNotifications,
                 !person.email.isEmpty
             else { return nil }
             return (person, mark)
@@ -21,17 +21,17 @@ extension SystemState {
 
     /// Starts a person's notifications at the present, so that no earlier event is emailed. The time
     /// of their last email stays, so that switching off and on does not get around the interval.
-    mutating func startNotifications(of id: PrincipalID) {
+    mutating func startNotifications(of id: UserID) {
         var mark =
-            markTable[TextKey(id.rawValue)] ?? NotificationMark(principal: id, through: .zero)
+            markTable[TextKey(id.rawValue)] ?? NotificationMark(user: id, through: .zero)
         mark.through = meta.now
         store(.notificationMark(mark))
     }
 
-    mutating func beginNotification(to id: PrincipalID) throws(SystemRefusal) -> String {
+    mutating func beginNotification(to id: UserID) throws(SystemRefusal) -> String {
         var mark = try mark(of: id)
         guard mark.allowsEmail(at: meta.now) else {
-            throw .invalid(field: "principal", reason: "has had an email too recently")
+            throw .invalid(field: "user", reason: "has had an email too recently")
         }
         mark.attemptedAt = meta.now
         store(.notificationMark(mark))
@@ -39,7 +39,7 @@ extension SystemState {
     }
 
     mutating func markNotified(
-        _ id: PrincipalID,
+        _ id: UserID,
         through time: Timestamp
     ) throws(SystemRefusal) -> String {
         var mark = try mark(of: id)
@@ -48,9 +48,9 @@ extension SystemState {
         return id.rawValue
     }
 
-    private func mark(of id: PrincipalID) throws(SystemRefusal) -> NotificationMark {
+    private func mark(of id: UserID) throws(SystemRefusal) -> NotificationMark {
         guard let mark = markTable[TextKey(id.rawValue)] else {
-            throw .notFound(field: "principal", id: id.rawValue)
+            throw .notFound(field: "user", id: id.rawValue)
         }
         return mark
     }

@@ -11,10 +11,10 @@ extension Preferences {
 extension SystemState {
     mutating func set(
         _ preferences: Preferences,
-        of id: PrincipalID,
+        of id: UserID,
         index: LogIndex
     ) throws(SystemRefusal) -> String {
-        guard var entry = principal(id) else { throw .notFound(field: "name", id: id.rawValue) }
+        guard var entry = user(id) else { throw .notFound(field: "name", id: id.rawValue) }
         guard preferences.hasEmailNotifications != true || !entry.email.isEmpty else {
             throw .invalid(
                 field: "email_notifications",
@@ -37,7 +37,7 @@ extension SystemState {
 
     /// Refuses a name that could pass for somebody else's. A name is filled into signatures and saved
     /// replies, which are Markdown, and into an email's From. An admin may still give any name.
-    private func checkOwnTitle(_ title: String, of id: PrincipalID) throws(SystemRefusal) {
+    private func checkOwnTitle(_ title: String, of id: UserID) throws(SystemRefusal) {
         let field = "display_name"
         try IDText.checkTitle(title, field: field)
         let letters = Self.letters(of: title)
@@ -50,8 +50,8 @@ extension SystemState {
             throw .invalid(field: field, reason: "takes no markup, address or invisible character")
         }
         // People who share a name already may still correct its spelling.
-        if let own = principal(id), Self.letters(of: own) == letters { return }
-        let namesake = principalTable.first { other in
+        if let own = user(id), Self.letters(of: own) == letters { return }
+        let namesake = userTable.first { other in
             other.role != .requester && Self.letters(of: other) == letters
         }
         if let namesake { throw .exists(field: field, id: namesake.name) }
@@ -65,7 +65,7 @@ extension SystemState {
         0xFEFF...0xFEFF, 0xFFA0...0xFFA0, 0xE0000...0xE0FFF,
     ]
 
-    private static func letters(of entry: DirectoryEntry) -> [UInt8] {
+    private static func letters(of entry: UserRecord) -> [UInt8] {
         letters(of: entry.title.isEmpty ? entry.name : entry.title)
     }
 

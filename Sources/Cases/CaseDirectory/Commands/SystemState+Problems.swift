@@ -66,8 +66,8 @@ extension SystemState {
         own: [Problem],
         isAlive: (NodeID) -> Bool
     ) -> [Problem] {
-        var found = mailboxes.filter { !$0.problem.isEmpty }.map {
-            Problem(.mailbox, of: $0.address, $0.problem)
+        var found = mailboxes.filter { !$0.error.isEmpty }.map {
+            Problem(.mailbox, of: $0.email, $0.error)
         }
         for record in members where record.isActive {
             let member = record.member
@@ -80,7 +80,7 @@ extension SystemState {
                 continue
             }
             var reported = member.id == node ? own : record.problems
-            reported += (backup?.problems ?? []).filter { $0.node == member.id }.map {
+            reported += (backup?.problems ?? []).filter { $0.nodeID == member.id }.map {
                 Problem(.backup, $0.reason)
             }
             // All nodes see the failure of a relay or of a backup's target, but it is one problem.
@@ -88,15 +88,15 @@ extension SystemState {
                 found.append(problem)
             }
         }
-        if let failure = backup?.drill.problem, !failure.isEmpty {
+        if let failure = backup?.drill.error, !failure.isEmpty {
             found.append(Problem(.backup, "its last drill failed: \(failure)"))
         }
         return damageProblems + found + webhookProblems
     }
 
-    /// A problem for each queue whose team has no agent or supervisor. Scans all principals.
+    /// A problem for each queue whose team has no agent or supervisor. Scans all users.
     package var queuesWithoutAgents: [Problem] {
-        let people = principalTable.sorted { $0.role == .agent || $0.role == .supervisor }
+        let people = userTable.sorted { $0.role == .agent || $0.role == .supervisor }
         let staffed = Set(people.lazy.flatMap(\.teams))
         return queues.filter { queue in
             // The built-in queue matters only once it is in use.

@@ -3,8 +3,8 @@ import Primitives
 
 extension EndedSessions {
     /// Returns the name of the row for a `mailto:` address. It is a hash, so that no address
-    /// outlives an erasure. Plus addresses share a row, because they cost their owner nothing.
-    package static func customer(_ contact: PrincipalID) -> SHA256Digest {
+    /// outlives an erasure. Plus addresses share a row, because they cost their assignee nothing.
+    package static func customer(_ contact: UserID) -> SHA256Digest {
         SHA256Digest(hashing: Array(ContactURI.quotaName(contact.rawValue).utf8))
     }
 }
@@ -20,7 +20,7 @@ extension SystemState {
     package var sessionSerial: UInt64 { meta.sessionSerial }
 
     /// True if the session of the customer with this `mailto:` address has been ended.
-    package func hasEnded(_ session: CustomerSession, of contact: PrincipalID) -> Bool {
+    package func hasEnded(_ session: CustomerSession, of contact: UserID) -> Bool {
         if session.serial < meta.sessionFloor { return true }
         guard let row = endedSessionTable[TextKey("\(EndedSessions.customer(contact))")] else {
             return false
@@ -41,7 +41,7 @@ extension SystemState {
         if known == nil { makeRoomForEndedSessions() }
         var row = known ?? EndedSessions(customer: customer)
         meta.sessionSerial += 1
-        (row.serial, row.changedAt) = (meta.sessionSerial, meta.now)
+        (row.serial, row.updatedAt) = (meta.sessionSerial, meta.now)
         if let session {
             if !row.signedOut.contains(session) { row.signedOut.append(session) }
             if row.signedOut.count > SystemLimits.signOutsPerCustomerMax {
@@ -59,7 +59,7 @@ extension SystemState {
     mutating func forgetExpiredCustomerSessions() {
         let now = meta.now
         let expired = endedSessionTable.sorted {
-            $0.changedAt + SystemLimits.endedSessionLife <= now
+            $0.updatedAt + SystemLimits.endedSessionLife <= now
         }
         for row in expired { erase(.endedSessions(row)) }
     }

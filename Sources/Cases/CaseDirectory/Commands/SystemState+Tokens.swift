@@ -6,7 +6,7 @@ extension SystemState {
         AccessToken(
             id: token.id,
             secretHash: token.secretHash,
-            principal: token.principal,
+            user: token.user,
             role: role,
             createdAt: meta.now,
             expiresAt: token.expiresAt,
@@ -37,8 +37,8 @@ extension SystemState {
         guard token.kind != .session, token.begunWith.isEmpty else {
             throw .invalid(field: "token.kind", reason: "a session begins by signing in")
         }
-        guard let entry = principal(token.principal) else {
-            throw .notFound(field: "principal", id: token.principal.rawValue)
+        guard let entry = user(token.user) else {
+            throw .notFound(field: "user", id: token.user.rawValue)
         }
         if let known = self.token(token.id), known.isRepeat(of: token), known.role == entry.role {
             return token.id
@@ -46,19 +46,19 @@ extension SystemState {
         try checkNew(token)
         let held = tokens(of: entry.id).filter { $0.kind != .session }
         var dropped = held.filter { !$0.isLive(at: meta.now) }
-        if held.count - dropped.count >= SystemLimits.tokensPerPrincipalMax {
-            // The principal has reached the token limit, so refuse the new token. The exception is
+        if held.count - dropped.count >= SystemLimits.tokensPerUserMax {
+            // The user has reached the token limit, so refuse the new token. The exception is
             // a recovery token that a node issues for a locked-out admin. It replaces the oldest of
             // the admin's lost tokens.
             guard token.kind == .node, let oldest = held.oldest(at: meta.now) else {
                 throw .tooMany(
-                    field: "tokens of the principal",
-                    limit: UInt32(SystemLimits.tokensPerPrincipalMax)
+                    field: "tokens of the user",
+                    limit: UInt32(SystemLimits.tokensPerUserMax)
                 )
             }
             dropped.append(oldest)
         }
-        let evictsOldest = held.count >= SystemLimits.tokensPerPrincipalMax
+        let evictsOldest = held.count >= SystemLimits.tokensPerUserMax
         let count = tokenTable.count - sessionCount - (evictsOldest ? dropped.count : 0)
         guard count < SystemLimits.tokensMax || token.kind == .node else {
             throw .tooMany(field: "tokens", limit: UInt32(SystemLimits.tokensMax))
@@ -115,13 +115,13 @@ extension SystemState {
         }
     }
 
-    /// Revokes a principal's tokens, by default all. After a change of role they thus stay invalid
+    /// Revokes a user's tokens, by default all. After a change of role they thus stay invalid
     /// if the old role is restored.
     mutating func endTokens(
-        of principal: PrincipalID,
+        of user: UserID,
         where isEnded: (AccessToken) -> Bool = { _ in true }
     ) {
-        end(tokens(of: principal).filter { $0.revokedAt == nil && isEnded($0) })
+        end(tokens(of: user).filter { $0.revokedAt == nil && isEnded($0) })
     }
 }
 
@@ -140,8 +140,8 @@ extension SystemState {
             return token.id
         }
         guard var opener = self.token(token.begunWith), opener.kind != .session,
-            opener.isLive(at: meta.now), let entry = principal(token.principal),
-            TextKey(opener.principal.rawValue) == TextKey(entry.id.rawValue),
+            opener.isLive(at: meta.now), let entry = user(token.user),
+            TextKey(opener.user.rawValue) == TextKey(entry.id.rawValue),
             opener.role == entry.role
         else { throw .notFound(field: "token.begun_with", id: token.begunWith) }
         guard !opener.kind.isLasting || opener.expiresAt.map({ expiresAt <= $0 }) ?? true else {
@@ -150,9 +150,9 @@ extension SystemState {
         try checkNew(token)
         let held = tokens(of: entry.id).filter { $0.kind == .session }
         var dropped = held.filter { !$0.isLive(at: meta.now) }
-        // While the table is full, each principal's share is one session, so everybody can sign in.
+        // While the table is full, each user's share is one session, so everybody can sign in.
         let isFull = sessionCount - dropped.count >= SystemLimits.sessionsMax
-        if isFull || held.count - dropped.count >= SystemLimits.sessionsPerPrincipalMax,
+        if isFull || held.count - dropped.count >= SystemLimits.sessionsPerUserMax,
             let oldest = held.oldest(at: meta.now)
         {
             dropped.append(oldest)
@@ -181,13 +181,12 @@ extension SystemState {
         return id
     }
 
-    mutating func end(session id: String, of principal: PrincipalID) throws(SystemRefusal) -> String
-    {
+    mutating func end(session id: String, of user: UserID) throws(SystemRefusal) -> String {
         // The session was already ended by a duplicate of this command or by an admin.
         guard let token = token(id) else { return id }
         guard token.kind == .session,
-            TextKey(token.principal.rawValue) == TextKey(principal.rawValue)
-        else { throw .invalid(field: "token.id", reason: "is no session of this principal") }
+            TextKey(token.user.rawValue) == TextKey(user.rawValue)
+        else { throw .invalid(field: "token.id", reason: "is no session of this user") }
         erase(.token(token))
         return id
     }
@@ -214,7 +213,7 @@ extension AccessToken {
     /// Returns true if this token was issued by an earlier attempt of the same command.
     fileprivate func isRepeat(of token: NewToken) -> Bool {
         TextKey(id) == TextKey(token.id) && secretHash == token.secretHash
-            && TextKey(principal.rawValue) == TextKey(token.principal.rawValue)
+            && TextKey(user.rawValue) == TextKey(token.user.rawValue)
             && expiresAt == token.expiresAt && revokedAt == nil && kind == token.kind
     }
 }

@@ -32,7 +32,7 @@ extension SystemState {
 
     /// The run that the coordinator owes, after a nightly run or an admin's request. Nil if none.
     package var dueVerification: VerificationRun? {
-        let night = nights.last { $0.finishedAt != nil }?.number ?? 0
+        let night = archiveRuns.last { $0.finishedAt != nil }?.number ?? 0
         let last = verification.last
         guard night > last.night || verification.requests > last.request else { return nil }
         return VerificationRun(request: verification.requests, night: max(night, last.night))

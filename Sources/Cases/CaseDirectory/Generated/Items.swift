@@ -6,10 +6,10 @@ import CaseAPI
 struct ItemTables: Sendable, Equatable {
     var team = Table<TextKey, TeamRecord>()
     var queue = Table<TextKey, WorkQueue>()
-    var principal = Table<TextKey, DirectoryEntry>()
-    var reply = Table<TextKey, SavedReply>()
+    var user = Table<TextKey, UserRecord>()
+    var savedReply = Table<TextKey, SavedReply>()
     var mailbox = Table<TextKey, MailboxRecord>()
-    var provider = Table<TextKey, MailProviderRecord>()
+    var provider = Table<TextKey, EmailProviderRecord>()
     var widget = Table<TextKey, WidgetRecord>()
     var blockedSender = Table<TextKey, BlockedSender>()
     var field = Table<TextKey, CustomField>()
@@ -23,10 +23,10 @@ struct ItemTables: Sendable, Equatable {
 extension SystemState {
     var teamTable: Table<TextKey, TeamRecord> { tables.team }
     var queueTable: Table<TextKey, WorkQueue> { tables.queue }
-    var principalTable: Table<TextKey, DirectoryEntry> { tables.principal }
-    var replyTable: Table<TextKey, SavedReply> { tables.reply }
+    var userTable: Table<TextKey, UserRecord> { tables.user }
+    var savedReplyTable: Table<TextKey, SavedReply> { tables.savedReply }
     var mailboxTable: Table<TextKey, MailboxRecord> { tables.mailbox }
-    var providerTable: Table<TextKey, MailProviderRecord> { tables.provider }
+    var providerTable: Table<TextKey, EmailProviderRecord> { tables.provider }
     var widgetTable: Table<TextKey, WidgetRecord> { tables.widget }
     var blockedSenderTable: Table<TextKey, BlockedSender> { tables.blockedSender }
     var fieldTable: Table<TextKey, CustomField> { tables.field }
@@ -47,14 +47,14 @@ extension WorkQueue {
     package var record: SystemRecord { .queue(self) }
 }
 
-extension DirectoryEntry {
-    package static var table: WritableKeyPath<SystemState, Table<TextKey, DirectoryEntry>> { \.tables.principal }
-    package var record: SystemRecord { .principal(self) }
+extension UserRecord {
+    package static var table: WritableKeyPath<SystemState, Table<TextKey, UserRecord>> { \.tables.user }
+    package var record: SystemRecord { .user(self) }
 }
 
 extension SavedReply {
-    package static var table: WritableKeyPath<SystemState, Table<TextKey, SavedReply>> { \.tables.reply }
-    package var record: SystemRecord { .reply(self) }
+    package static var table: WritableKeyPath<SystemState, Table<TextKey, SavedReply>> { \.tables.savedReply }
+    package var record: SystemRecord { .savedReply(self) }
 }
 
 extension MailboxRecord {
@@ -62,8 +62,8 @@ extension MailboxRecord {
     package var record: SystemRecord { .mailbox(self) }
 }
 
-extension MailProviderRecord {
-    package static var table: WritableKeyPath<SystemState, Table<TextKey, MailProviderRecord>> { \.tables.provider }
+extension EmailProviderRecord {
+    package static var table: WritableKeyPath<SystemState, Table<TextKey, EmailProviderRecord>> { \.tables.provider }
     package var record: SystemRecord { .provider(self) }
 }
 
@@ -113,8 +113,8 @@ extension SystemRecord {
         switch self {
         case .team(let item): item
         case .queue(let item): item
-        case .principal(let item): item
-        case .reply(let item): item
+        case .user(let item): item
+        case .savedReply(let item): item
         case .mailbox(let item): item
         case .provider(let item): item
         case .widget(let item): item
@@ -130,16 +130,16 @@ extension SystemRecord {
     }
 }
 
-extension DirectoryChangeRecord.Subject {
+extension AuditEventRecord.Subject {
     /// The subject's kind of item. Nil for other subjects.
     package var itemType: (any DirectoryItem.Type)? {
         switch self {
         case .team: TeamRecord.self
         case .queue: WorkQueue.self
-        case .principal: DirectoryEntry.self
-        case .reply: SavedReply.self
+        case .user: UserRecord.self
+        case .savedReply: SavedReply.self
         case .mailbox: MailboxRecord.self
-        case .provider: MailProviderRecord.self
+        case .provider: EmailProviderRecord.self
         case .widget: WidgetRecord.self
         case .blockedSender: BlockedSender.self
         case .field: CustomField.self

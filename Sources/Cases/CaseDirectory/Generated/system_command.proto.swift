@@ -8,7 +8,7 @@ import Primitives
 package struct StampedSystemCommand: Hashable, Sendable, ProtoMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var at: Timestamp
-        internal var by: PrincipalID?
+        internal var by: UserID?
         internal var origin: String
         internal var scope: IdempotencyScope?
         internal var condition: SystemCondition?
@@ -16,7 +16,7 @@ package struct StampedSystemCommand: Hashable, Sendable, ProtoMessage, CustomRef
 
         internal init(
             at: Timestamp,
-            by: PrincipalID? = nil,
+            by: UserID? = nil,
             origin: String = "",
             scope: IdempotencyScope? = nil,
             condition: SystemCondition? = nil,
@@ -68,7 +68,7 @@ package struct StampedSystemCommand: Hashable, Sendable, ProtoMessage, CustomRef
         _modify { Box.makeUnique(&box); yield &box.value.at }
     }
     /// The caller. Nil for the cluster's internal commands (bootstrap, coordination, reports).
-    package var by: PrincipalID? {
+    package var by: UserID? {
         get { box.value.by }
         _modify { Box.makeUnique(&box); yield &box.value.by }
     }
@@ -95,7 +95,7 @@ package struct StampedSystemCommand: Hashable, Sendable, ProtoMessage, CustomRef
 
     package init(
         at: Timestamp,
-        by: PrincipalID? = nil,
+        by: UserID? = nil,
         origin: String = "",
         scope: IdempotencyScope? = nil,
         condition: SystemCondition? = nil,
@@ -131,27 +131,27 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     case reportShard(shard: ShardID, voters: [NodeID], learners: [NodeID], configurationIndex: LogIndex)
     /// Changes settings atomically. An empty value restores the default.
     case setSettings([NamedValue])
-    /// Adds, replaces or renames a `DirectoryItem`. Principals, mailboxes and views have commands of
+    /// Adds, replaces or renames a `DirectoryItem`. Users, mailboxes and views have commands of
     /// their own.
     case putItem(SystemRecord, renameFrom: String)
-    /// Removes a `DirectoryItem` that nothing refers to, except a principal or a view.
-    case removeItem(DirectoryChangeRecord.Subject, String)
-    /// Adds or replaces a principal. If a previously removed principal is added again, every shard
+    /// Removes a `DirectoryItem` that nothing refers to, except a user or a view.
+    case removeItem(AuditEventRecord.Subject, String)
+    /// Adds or replaces a user. If a previously removed user is added again, every shard
     /// is notified.
-    case putPrincipal(DirectoryEntry)
-    /// Removes a principal and its tokens. Every shard is notified if the principal could own cases.
-    case removePrincipal(PrincipalID)
+    case putUser(UserRecord)
+    /// Removes a user and its tokens. Every shard is notified if the user could own cases.
+    case removeUser(UserID)
     /// Sets whether an agent accepts new cases.
-    case setPresence(PrincipalID, Presence)
-    /// Issues a token for a principal in the directory.
+    case setPresence(UserID, Presence)
+    /// Issues a token for a user in the directory.
     case issueToken(NewToken)
     /// Revokes a token and the sessions that were started with it.
     case revokeToken(String)
     /// Starts a session in the web UI. If a one-time sign-in token was used, that token becomes
     /// invalid.
     case beginSession(NewToken)
-    /// Ends the session with this ID. The owner's other tokens stay valid.
-    case endSession(PrincipalID, String)
+    /// Ends the session with this ID. The assignee's other tokens stay valid.
+    case endSession(UserID, String)
     /// A leader of the system group becomes the coordinator.
     case beginEpoch(Epoch)
     /// Increases the cluster's incarnation number after a restore from a backup, so that commands
@@ -165,9 +165,9 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     case nightShardDone(number: UInt64, shard: ShardID, epoch: Epoch)
     /// The coordinator reports that all shards have finished the nightly run.
     case nightFinished(number: UInt64, epoch: Epoch)
-    /// The coordinator reports that a shard now knows that a principal was removed from the
+    /// The coordinator reports that a shard now knows that a user was removed from the
     /// directory or added again.
-    case noticeShardDone(principal: PrincipalID, generation: UInt64, shard: ShardID, epoch: Epoch)
+    case noticeShardDone(user: UserID, generation: UInt64, shard: ShardID, epoch: Epoch)
     /// Switches to this format version, which all members must support.
     case raiseClusterVersion(ClusterVersion)
     /// Reports the highest cluster version that a member supports.
@@ -224,12 +224,12 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     /// Removes the view with this person and name.
     case removeView(ViewRecord)
     case addQuestion(String, article: String)
-    case setPreferences(PrincipalID, Preferences)
+    case setPreferences(UserID, Preferences)
     /// The coordinator asks for the right to send a person one email. It is refused within
     /// `SystemLimits.notificationInterval` of the last one.
-    case beginNotification(PrincipalID)
+    case beginNotification(UserID)
     /// The coordinator raises a person's `NotificationMark.through`.
-    case markNotified(PrincipalID, through: Timestamp)
+    case markNotified(UserID, through: Timestamp)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -244,8 +244,8 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case .setSettings: 8
         case .putItem: 9
         case .removeItem: 10
-        case .putPrincipal: 14
-        case .removePrincipal: 15
+        case .putUser: 14
+        case .removeUser: 15
         case .setPresence: 16
         case .issueToken: 17
         case .revokeToken: 18
@@ -331,9 +331,9 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(10, since: end)
-        case .putPrincipal(let value14):
+        case .putUser(let value14):
             writer.put(14, value14)
-        case .removePrincipal(let value15):
+        case .removeUser(let value15):
             writer.put(15, value15)
         case .setPresence(let value1, let value2):
             let end = writer.count
@@ -533,9 +533,9 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             try reader.leave(outer)
             try reader.advance()
         case 14:
-            self = .putPrincipal(try reader.take())
+            self = .putUser(try reader.take())
         case 15:
-            self = .removePrincipal(try reader.take())
+            self = .removeUser(try reader.take())
         case 16:
             let outer = try reader.enter()
             self = .setPresence(try reader.plain(1), try reader.plain(2))
@@ -573,7 +573,7 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             try reader.advance()
         case 26:
             let outer = try reader.enter()
-            self = .noticeShardDone(principal: try reader.plain(1), generation: try reader.plain(2), shard: try reader.plain(3), epoch: try reader.plain(4))
+            self = .noticeShardDone(user: try reader.plain(1), generation: try reader.plain(2), shard: try reader.plain(3), epoch: try reader.plain(4))
             try reader.leave(outer)
             try reader.advance()
         case 27:
@@ -707,8 +707,8 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case (.setSettings(let left1), .setSettings(let right1)): return left1 == right1
         case (.putItem(let left1, let left2), .putItem(let right1, let right2)): return left1 == right1 && left2.hasSameBytes(as: right2)
         case (.removeItem(let left1, let left2), .removeItem(let right1, let right2)): return left1 == right1 && left2.hasSameBytes(as: right2)
-        case (.putPrincipal(let left14), .putPrincipal(let right14)): return left14 == right14
-        case (.removePrincipal(let left15), .removePrincipal(let right15)): return left15 == right15
+        case (.putUser(let left14), .putUser(let right14)): return left14 == right14
+        case (.removeUser(let left15), .removeUser(let right15)): return left15 == right15
         case (.setPresence(let left1, let left2), .setPresence(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.issueToken(let left17), .issueToken(let right17)): return left17 == right17
         case (.revokeToken(let left18), .revokeToken(let right18)): return left18.hasSameBytes(as: right18)
@@ -823,8 +823,8 @@ package struct ClusterFounding: Hashable, Sendable, ProtoMessage {
     /// The initial nodes. At least one is required.
     package var members: [Member]
     /// The first admin's name in the directory.
-    package var admin: PrincipalID
-    /// The first admin's token; its principal must be `admin`.
+    package var admin: UserID
+    /// The first admin's token; its user must be `admin`.
     package var adminToken: NewToken
 
     package init(
@@ -833,7 +833,7 @@ package struct ClusterFounding: Hashable, Sendable, ProtoMessage {
         shardCount: UInt32 = shardCountDefault,
         incarnation: UInt64 = 1,
         members: [Member] = [],
-        admin: PrincipalID = PrincipalID("admin"),
+        admin: UserID = UserID("admin"),
         adminToken: NewToken
     ) {
         self.clusterID = clusterID
@@ -869,13 +869,13 @@ package struct ClusterFounding: Hashable, Sendable, ProtoMessage {
 /// The first account of a cluster, from the setup link.
 package struct FirstAccount: Hashable, Sendable, ProtoMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
-        internal var account: DirectoryEntry
+        internal var account: UserRecord
         internal var token: NewToken
         internal var settings: [NamedValue]
         internal var queueTitle: String
 
         internal init(
-            account: DirectoryEntry,
+            account: UserRecord,
             token: NewToken,
             settings: [NamedValue] = [],
             queueTitle: String = ""
@@ -912,7 +912,7 @@ package struct FirstAccount: Hashable, Sendable, ProtoMessage, CustomReflectable
     var box: Box<Fields>
 
     /// The account. It joins the default queue's team.
-    package var account: DirectoryEntry {
+    package var account: UserRecord {
         get { box.value.account }
         _modify { Box.makeUnique(&box); yield &box.value.account }
     }
@@ -931,7 +931,7 @@ package struct FirstAccount: Hashable, Sendable, ProtoMessage, CustomReflectable
     }
 
     package init(
-        account: DirectoryEntry,
+        account: UserRecord,
         token: NewToken,
         settings: [NamedValue] = [],
         queueTitle: String = ""
@@ -977,8 +977,8 @@ package struct NewToken: Hashable, Sendable, ProtoMessage {
     package var id: String
     /// SHA-256 of the secret.
     package var secretHash: SHA256Digest
-    /// The token's owner; must be in the directory.
-    package var principal: PrincipalID
+    /// The token's assignee; must be in the directory.
+    package var user: UserID
     /// The expiry time. Nil if the token never expires.
     package var expiresAt: Timestamp?
     package var kind: TokenKind
@@ -989,7 +989,7 @@ package struct NewToken: Hashable, Sendable, ProtoMessage {
     package init(
         id: String = "",
         secretHash: SHA256Digest,
-        principal: PrincipalID,
+        user: UserID,
         expiresAt: Timestamp? = nil,
         kind: TokenKind = .access,
         begunWith: String = "",
@@ -997,7 +997,7 @@ package struct NewToken: Hashable, Sendable, ProtoMessage {
     ) {
         self.id = id
         self.secretHash = secretHash
-        self.principal = principal
+        self.user = user
         self.expiresAt = expiresAt
         self.kind = kind
         self.begunWith = begunWith
@@ -1009,7 +1009,7 @@ package struct NewToken: Hashable, Sendable, ProtoMessage {
         writer.plain(6, self.begunWith)
         writer.plain(5, self.kind)
         writer.optional(4, self.expiresAt)
-        writer.plain(3, self.principal)
+        writer.plain(3, self.user)
         writer.plain(2, self.secretHash)
         writer.plain(1, self.id)
     }
@@ -1017,7 +1017,7 @@ package struct NewToken: Hashable, Sendable, ProtoMessage {
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.id = try reader.plain(1)
         self.secretHash = try reader.plain(2)
-        self.principal = try reader.plain(3)
+        self.user = try reader.plain(3)
         self.expiresAt = try reader.optional(4)
         self.kind = try reader.plain(5)
         self.begunWith = try reader.plain(6)
@@ -1027,7 +1027,7 @@ package struct NewToken: Hashable, Sendable, ProtoMessage {
     package static func == (left: Self, right: Self) -> Bool {
         guard left.id.hasSameBytes(as: right.id) else { return false }
         guard left.secretHash == right.secretHash else { return false }
-        guard left.principal == right.principal else { return false }
+        guard left.user == right.user else { return false }
         guard left.expiresAt == right.expiresAt else { return false }
         guard left.kind == right.kind else { return false }
         guard left.begunWith.hasSameBytes(as: right.begunWith) else { return false }
@@ -1036,7 +1036,7 @@ package struct NewToken: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A change of the parts of a `DirectoryEntry` that its person may change. Nil keeps a value.
+/// A change of the parts of a `UserRecord` that its person may change. Nil keeps a value.
 package struct Preferences: Hashable, Sendable, ProtoMessage {
     package var title: String?
     package var signature: String?

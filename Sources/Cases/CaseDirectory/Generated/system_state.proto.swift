@@ -13,19 +13,19 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
     case settings(ClusterSettings)
     case team(TeamRecord)
     case queue(WorkQueue)
-    case principal(DirectoryEntry)
+    case user(UserRecord)
     case presence(PresenceRecord)
     case token(AccessToken)
-    case notice(OwnerNotice)
+    case notice(AssigneeNotice)
     case night(NightRecord)
     case result(RememberedResult)
-    /// The name of a removed principal. It is never reused.
-    case formerName(PrincipalID)
-    case reply(SavedReply)
+    /// The name of a removed user. It is never reused.
+    case formerName(UserID)
+    case savedReply(SavedReply)
     /// A directory change. It is kept only in the store, not in the in-memory state.
-    case change(DirectoryChangeRecord)
+    case change(AuditEventRecord)
     case mailbox(MailboxRecord)
-    case provider(MailProviderRecord)
+    case provider(EmailProviderRecord)
     case backup(BackupRecord)
     case restoration(Restoration)
     case verification(Verification)
@@ -53,14 +53,14 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
         case .settings: 5
         case .team: 6
         case .queue: 7
-        case .principal: 8
+        case .user: 8
         case .presence: 9
         case .token: 10
         case .notice: 11
         case .night: 12
         case .result: 13
         case .formerName: 14
-        case .reply: 15
+        case .savedReply: 15
         case .change: 16
         case .mailbox: 17
         case .provider: 18
@@ -98,7 +98,7 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             writer.put(6, value6)
         case .queue(let value7):
             writer.put(7, value7)
-        case .principal(let value8):
+        case .user(let value8):
             writer.put(8, value8)
         case .presence(let value9):
             writer.put(9, value9)
@@ -112,7 +112,7 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             writer.put(13, value13)
         case .formerName(let value14):
             writer.put(14, value14)
-        case .reply(let value15):
+        case .savedReply(let value15):
             writer.put(15, value15)
         case .change(let value16):
             writer.put(16, value16)
@@ -170,7 +170,7 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
         case 7:
             self = .queue(try reader.take())
         case 8:
-            self = .principal(try reader.take())
+            self = .user(try reader.take())
         case 9:
             self = .presence(try reader.take())
         case 10:
@@ -184,7 +184,7 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
         case 14:
             self = .formerName(try reader.take())
         case 15:
-            self = .reply(try reader.take())
+            self = .savedReply(try reader.take())
         case 16:
             self = .change(try reader.take())
         case 17:
@@ -254,7 +254,7 @@ package struct SystemMeta: Hashable, Sendable, ProtoMessage {
         directoryVersion: UInt64 = 0,
         mapVersion: UInt64 = 0,
         changes: UInt64 = 0,
-        lastChange: SHA256Digest = DirectoryChangeRecord.root,
+        lastChange: SHA256Digest = AuditEventRecord.root,
         sessionSerial: UInt64 = 0,
         sessionFloor: UInt64 = 0,
         articlesVersion: UInt64 = 0
@@ -409,24 +409,24 @@ package struct EndedSessions: Hashable, Sendable, ProtoMessage {
     package var signedOut: [CustomerSession]
     /// `SystemMeta.session_serial` after the row's last change.
     package var serial: UInt64
-    package var changedAt: Timestamp
+    package var updatedAt: Timestamp
 
     package init(
         customer: SHA256Digest,
         floor: UInt64 = 0,
         signedOut: [CustomerSession] = [],
         serial: UInt64 = 0,
-        changedAt: Timestamp = .zero
+        updatedAt: Timestamp = .zero
     ) {
         self.customer = customer
         self.floor = floor
         self.signedOut = signedOut
         self.serial = serial
-        self.changedAt = changedAt
+        self.updatedAt = updatedAt
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(5, self.changedAt)
+        writer.plain(5, self.updatedAt)
         writer.plain(4, self.serial)
         writer.repeated(3, self.signedOut)
         writer.plain(2, self.floor)
@@ -438,7 +438,7 @@ package struct EndedSessions: Hashable, Sendable, ProtoMessage {
         self.floor = try reader.plain(2)
         self.signedOut = try reader.repeated(3)
         self.serial = try reader.plain(4)
-        self.changedAt = try reader.plain(5)
+        self.updatedAt = try reader.plain(5)
     }
 }
 
@@ -641,24 +641,24 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage {
     /// The skills that an agent needs for this queue's cases. Sorted and unique.
     package var requiredSkills: [String]
     /// If true, AI agents take new cases and reply to customers without human review.
-    package var aiSendsUnseen: Bool
+    package var aiAutoReply: Bool
     /// If true, new cases are reserved for AI agents until `offerTime` has passed. This applies only
     /// if AI agents may reply in this queue.
     package var isAIFirst: Bool
     /// How long an agent has to accept a case that is offered to them.
-    package var offerTime: TimeSpan
-    /// If true, a case stays open after its owner's reply instead of becoming pending.
+    package var acceptTimeout: TimeSpan
+    /// If true, a case stays open after its assignee's reply instead of becoming pending.
     package var keepsOpen: Bool
     /// The signature appended to each mailed reply. It may have several lines.
     package var signature: String
     /// The rules in which the queue differs from the company. Read them with `SystemState.rules(of:)`.
     package var overrides: RuleOverrides
-    /// How long a case stays with an absent owner while the customer waits for a reply. Only opening
+    /// How long a case stays with an absent assignee while the customer waits for a reply. Only opening
     /// hours count.
-    package var absentTime: TimeSpan
+    package var unassignAfter: TimeSpan
     /// The supervisors to alert when a case needs help, sorted and unique. Empty means all supervisors
     /// of the team.
-    package var helpers: [PrincipalID]
+    package var supervisors: [UserID]
     /// If true, the built-in AI agent gets the new cases that it may answer.
     package var hasAssistant: Bool
     /// If true, the dispatcher assigns only chats. Agents take all other cases themselves.
@@ -670,14 +670,14 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage {
         team: TeamID,
         recipients: [String] = [],
         requiredSkills: [String] = [],
-        aiSendsUnseen: Bool = false,
+        aiAutoReply: Bool = false,
         isAIFirst: Bool = false,
-        offerTime: TimeSpan = SystemLimits.offerTimeDefault,
+        acceptTimeout: TimeSpan = SystemLimits.acceptTimeoutDefault,
         keepsOpen: Bool = false,
         signature: String = "",
         overrides: RuleOverrides = RuleOverrides(),
-        absentTime: TimeSpan = SystemLimits.absentTimeDefault,
-        helpers: [PrincipalID] = [],
+        unassignAfter: TimeSpan = SystemLimits.unassignAfterDefault,
+        supervisors: [UserID] = [],
         hasAssistant: Bool = false,
         assignsChatsOnly: Bool = false
     ) {
@@ -686,14 +686,14 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage {
         self.team = team
         self.recipients = recipients
         self.requiredSkills = requiredSkills
-        self.aiSendsUnseen = aiSendsUnseen
+        self.aiAutoReply = aiAutoReply
         self.isAIFirst = isAIFirst
-        self.offerTime = offerTime
+        self.acceptTimeout = acceptTimeout
         self.keepsOpen = keepsOpen
         self.signature = signature
         self.overrides = overrides
-        self.absentTime = absentTime
-        self.helpers = helpers
+        self.unassignAfter = unassignAfter
+        self.supervisors = supervisors
         self.hasAssistant = hasAssistant
         self.assignsChatsOnly = assignsChatsOnly
     }
@@ -703,12 +703,12 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage {
         writer.plain(320, self.keepsOpen)
         writer.plain(310, self.assignsChatsOnly)
         writer.plain(170, self.hasAssistant)
-        writer.repeated(14, self.helpers)
-        writer.plain(13, self.absentTime)
+        writer.repeated(14, self.supervisors)
+        writer.plain(13, self.unassignAfter)
         writer.plain(11, self.signature)
-        writer.plain(9, self.offerTime)
+        writer.plain(9, self.acceptTimeout)
         writer.plain(8, self.isAIFirst)
-        writer.plain(7, self.aiSendsUnseen)
+        writer.plain(7, self.aiAutoReply)
         writer.repeated(5, self.requiredSkills)
         writer.repeated(4, self.recipients)
         writer.plain(3, self.team)
@@ -722,12 +722,12 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage {
         self.team = try reader.plain(3)
         self.recipients = try reader.repeated(4)
         self.requiredSkills = try reader.repeated(5)
-        self.aiSendsUnseen = try reader.plain(7)
+        self.aiAutoReply = try reader.plain(7)
         self.isAIFirst = try reader.plain(8)
-        self.offerTime = try reader.plain(9)
+        self.acceptTimeout = try reader.plain(9)
         self.signature = try reader.plain(11)
-        self.absentTime = try reader.plain(13)
-        self.helpers = try reader.repeated(14)
+        self.unassignAfter = try reader.plain(13)
+        self.supervisors = try reader.repeated(14)
         self.hasAssistant = try reader.plain(170)
         self.assignsChatsOnly = try reader.plain(310)
         self.keepsOpen = try reader.plain(320)
@@ -740,14 +740,14 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage {
         guard left.team == right.team else { return false }
         guard left.recipients.hasSameBytes(as: right.recipients) else { return false }
         guard left.requiredSkills.hasSameBytes(as: right.requiredSkills) else { return false }
-        guard left.aiSendsUnseen == right.aiSendsUnseen else { return false }
+        guard left.aiAutoReply == right.aiAutoReply else { return false }
         guard left.isAIFirst == right.isAIFirst else { return false }
-        guard left.offerTime == right.offerTime else { return false }
+        guard left.acceptTimeout == right.acceptTimeout else { return false }
         guard left.keepsOpen == right.keepsOpen else { return false }
         guard left.signature.hasSameBytes(as: right.signature) else { return false }
         guard left.overrides == right.overrides else { return false }
-        guard left.absentTime == right.absentTime else { return false }
-        guard left.helpers == right.helpers else { return false }
+        guard left.unassignAfter == right.unassignAfter else { return false }
+        guard left.supervisors == right.supervisors else { return false }
         guard left.hasAssistant == right.hasAssistant else { return false }
         guard left.assignsChatsOnly == right.assignsChatsOnly else { return false }
         return true
@@ -757,11 +757,11 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage {
 /// A saved view.
 package struct ViewRecord: Hashable, Sendable, ProtoMessage {
     /// The person whose own view this is. Nil for a shared view.
-    package var person: PrincipalID?
+    package var person: UserID?
     package var view: SavedView
 
     package init(
-        person: PrincipalID? = nil,
+        person: UserID? = nil,
         view: SavedView
     ) {
         self.person = person
@@ -812,17 +812,17 @@ package struct WidgetRecord: Hashable, Sendable, ProtoMessage {
 
 /// The company's logo. There is at most one.
 package struct LogoRecord: Hashable, Sendable, ProtoMessage {
-    package var mediaType: String
+    package var contentType: String
     package var content: [UInt8]
     /// The start of the content's SHA-256, in hexadecimal. Ignored in a command.
     package var digest: String
 
     package init(
-        mediaType: String = "",
+        contentType: String = "",
         content: [UInt8] = [],
         digest: String = ""
     ) {
-        self.mediaType = mediaType
+        self.contentType = contentType
         self.content = content
         self.digest = digest
     }
@@ -830,17 +830,17 @@ package struct LogoRecord: Hashable, Sendable, ProtoMessage {
     package func writeFields(to writer: inout ProtoWriter) {
         writer.plain(3, self.digest)
         writer.plain(2, self.content)
-        writer.plain(1, self.mediaType)
+        writer.plain(1, self.contentType)
     }
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.mediaType = try reader.plain(1)
+        self.contentType = try reader.plain(1)
         self.content = try reader.plain(2)
         self.digest = try reader.plain(3)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
-        guard left.mediaType.hasSameBytes(as: right.mediaType) else { return false }
+        guard left.contentType.hasSameBytes(as: right.contentType) else { return false }
         guard left.content == right.content else { return false }
         guard left.digest.hasSameBytes(as: right.digest) else { return false }
         return true
@@ -854,14 +854,14 @@ package struct ArticleRecord: Hashable, Sendable, ProtoMessage {
     package var text: String
     package var language: String
     package var isPublic: Bool
-    package var isAutomatic: Bool
+    package var aiApproved: Bool
     /// Each on one line, unique, in the order of their addition.
     package var questions: [String]
     /// In a command: the version that the article must have, or 0 for any.
     package var version: UInt64
     /// Nil if the cluster wrote this version.
-    package var changedBy: PrincipalID?
-    package var changedAt: Timestamp
+    package var updatedBy: UserID?
+    package var updatedAt: Timestamp
     /// The latest versions that brought a new title or text, oldest first. Ignored in a command.
     package var textVersions: [UInt64]
 
@@ -871,11 +871,11 @@ package struct ArticleRecord: Hashable, Sendable, ProtoMessage {
         text: String = "",
         language: String = "",
         isPublic: Bool = false,
-        isAutomatic: Bool = false,
+        aiApproved: Bool = false,
         questions: [String] = [],
         version: UInt64 = 0,
-        changedBy: PrincipalID? = nil,
-        changedAt: Timestamp = .zero,
+        updatedBy: UserID? = nil,
+        updatedAt: Timestamp = .zero,
         textVersions: [UInt64] = []
     ) {
         self.name = name
@@ -883,21 +883,21 @@ package struct ArticleRecord: Hashable, Sendable, ProtoMessage {
         self.text = text
         self.language = language
         self.isPublic = isPublic
-        self.isAutomatic = isAutomatic
+        self.aiApproved = aiApproved
         self.questions = questions
         self.version = version
-        self.changedBy = changedBy
-        self.changedAt = changedAt
+        self.updatedBy = updatedBy
+        self.updatedAt = updatedAt
         self.textVersions = textVersions
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
         writer.repeated(11, self.textVersions)
-        writer.plain(10, self.changedAt)
-        writer.optional(9, self.changedBy)
+        writer.plain(10, self.updatedAt)
+        writer.optional(9, self.updatedBy)
         writer.plain(8, self.version)
         writer.repeated(7, self.questions)
-        writer.plain(6, self.isAutomatic)
+        writer.plain(6, self.aiApproved)
         writer.plain(5, self.isPublic)
         writer.plain(4, self.language)
         writer.plain(3, self.text)
@@ -911,11 +911,11 @@ package struct ArticleRecord: Hashable, Sendable, ProtoMessage {
         self.text = try reader.plain(3)
         self.language = try reader.plain(4)
         self.isPublic = try reader.plain(5)
-        self.isAutomatic = try reader.plain(6)
+        self.aiApproved = try reader.plain(6)
         self.questions = try reader.repeated(7)
         self.version = try reader.plain(8)
-        self.changedBy = try reader.optional(9)
-        self.changedAt = try reader.plain(10)
+        self.updatedBy = try reader.optional(9)
+        self.updatedAt = try reader.plain(10)
         self.textVersions = try reader.repeated(11)
     }
 
@@ -925,11 +925,11 @@ package struct ArticleRecord: Hashable, Sendable, ProtoMessage {
         guard left.text.hasSameBytes(as: right.text) else { return false }
         guard left.language.hasSameBytes(as: right.language) else { return false }
         guard left.isPublic == right.isPublic else { return false }
-        guard left.isAutomatic == right.isAutomatic else { return false }
+        guard left.aiApproved == right.aiApproved else { return false }
         guard left.questions.hasSameBytes(as: right.questions) else { return false }
         guard left.version == right.version else { return false }
-        guard left.changedBy == right.changedBy else { return false }
-        guard left.changedAt == right.changedAt else { return false }
+        guard left.updatedBy == right.updatedBy else { return false }
+        guard left.updatedAt == right.updatedAt else { return false }
         guard left.textVersions == right.textVersions else { return false }
         return true
     }
@@ -937,10 +937,10 @@ package struct ArticleRecord: Hashable, Sendable, ProtoMessage {
 
 /// An account in the directory: a staff member, an AI agent, an admin, an intake channel or a
 /// requester.
-package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
-    /// The name that identifies the principal in commands.
-    package var id: PrincipalID
-    /// The principal's role. Never `.system`.
+package struct UserRecord: Hashable, Sendable, ProtoMessage {
+    /// The name that identifies the user in commands.
+    package var id: UserID
+    /// The user's role. Never `.system`.
     package var role: Role
     /// The display name. May be empty.
     package var title: String
@@ -955,7 +955,7 @@ package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
     /// The skills of an agent, supervisor or AI agent. Sorted and unique.
     package var skills: [String]
     /// The maximum number of assigned and open cases at a time. 0 if not configured.
-    package var caseMaximum: UInt32
+    package var caseLimit: UInt32
     /// True if an agent, supervisor or reviewer may also do all that the role admin may.
     package var hasAdminPermission: Bool
     /// The address that gets a staff member's sign-in links, with ASCII letters in lower case. It is
@@ -972,14 +972,14 @@ package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
     package var signature: String
 
     package init(
-        id: PrincipalID,
+        id: UserID,
         role: Role,
         title: String = "",
         teams: [TeamID] = [],
         queues: [QueueID] = [],
         contacts: [String] = [],
         skills: [String] = [],
-        caseMaximum: UInt32 = 0,
+        caseLimit: UInt32 = 0,
         hasAdminPermission: Bool = false,
         email: String = "",
         phones: [String] = [],
@@ -994,7 +994,7 @@ package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
         self.queues = queues
         self.contacts = contacts
         self.skills = skills
-        self.caseMaximum = caseMaximum
+        self.caseLimit = caseLimit
         self.hasAdminPermission = hasAdminPermission
         self.email = email
         self.phones = phones
@@ -1010,7 +1010,7 @@ package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
         writer.repeated(105, self.phones)
         writer.plain(51, self.email)
         writer.plain(50, self.hasAdminPermission)
-        writer.plain(8, self.caseMaximum)
+        writer.plain(8, self.caseLimit)
         writer.repeated(7, self.skills)
         writer.repeated(6, self.contacts)
         writer.repeated(5, self.queues)
@@ -1028,7 +1028,7 @@ package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
         self.queues = try reader.repeated(5)
         self.contacts = try reader.repeated(6)
         self.skills = try reader.repeated(7)
-        self.caseMaximum = try reader.plain(8)
+        self.caseLimit = try reader.plain(8)
         self.hasAdminPermission = try reader.plain(50)
         self.email = try reader.plain(51)
         self.phones = try reader.repeated(105)
@@ -1045,7 +1045,7 @@ package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
         guard left.queues == right.queues else { return false }
         guard left.contacts.hasSameBytes(as: right.contacts) else { return false }
         guard left.skills.hasSameBytes(as: right.skills) else { return false }
-        guard left.caseMaximum == right.caseMaximum else { return false }
+        guard left.caseLimit == right.caseLimit else { return false }
         guard left.hasAdminPermission == right.hasAdminPermission else { return false }
         guard left.email.hasSameBytes(as: right.email) else { return false }
         guard left.phones.hasSameBytes(as: right.phones) else { return false }
@@ -1058,21 +1058,21 @@ package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
 
 /// An agent's availability, stored when it is set explicitly.
 package struct PresenceRecord: Hashable, Sendable, ProtoMessage {
-    package var principal: PrincipalID
+    package var user: UserID
     package var presence: Presence
     /// The time at which the presence was set.
     package var since: Timestamp
     /// The person who last set the presence. Nil if the cluster set it because the agent missed a call
     /// or chat.
-    package var by: PrincipalID?
+    package var by: UserID?
 
     package init(
-        principal: PrincipalID,
+        user: UserID,
         presence: Presence,
         since: Timestamp,
-        by: PrincipalID? = nil
+        by: UserID? = nil
     ) {
-        self.principal = principal
+        self.user = user
         self.presence = presence
         self.since = since
         self.by = by
@@ -1082,11 +1082,11 @@ package struct PresenceRecord: Hashable, Sendable, ProtoMessage {
         writer.optional(4, self.by)
         writer.plain(3, self.since)
         writer.plain(2, self.presence)
-        writer.plain(1, self.principal)
+        writer.plain(1, self.user)
     }
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.principal = try reader.plain(1)
+        self.user = try reader.plain(1)
         self.presence = try reader.plain(2)
         self.since = try reader.plain(3)
         self.by = try reader.optional(4)
@@ -1099,8 +1099,8 @@ package struct AccessToken: Hashable, Sendable, ProtoMessage {
     package var id: String
     /// SHA-256 of the secret.
     package var secretHash: SHA256Digest
-    package var principal: PrincipalID
-    /// The principal's role when the token was issued. The token is valid only while the principal has
+    package var user: UserID
+    /// The user's role when the token was issued. The token is valid only while the user has
     /// that role.
     package var role: Role
     /// The time at which the token was issued.
@@ -1118,7 +1118,7 @@ package struct AccessToken: Hashable, Sendable, ProtoMessage {
     package init(
         id: String = "",
         secretHash: SHA256Digest,
-        principal: PrincipalID,
+        user: UserID,
         role: Role,
         createdAt: Timestamp,
         expiresAt: Timestamp? = nil,
@@ -1129,7 +1129,7 @@ package struct AccessToken: Hashable, Sendable, ProtoMessage {
     ) {
         self.id = id
         self.secretHash = secretHash
-        self.principal = principal
+        self.user = user
         self.role = role
         self.createdAt = createdAt
         self.expiresAt = expiresAt
@@ -1147,7 +1147,7 @@ package struct AccessToken: Hashable, Sendable, ProtoMessage {
         writer.optional(6, self.expiresAt)
         writer.plain(5, self.createdAt)
         writer.plain(4, self.role)
-        writer.plain(3, self.principal)
+        writer.plain(3, self.user)
         writer.plain(2, self.secretHash)
         writer.plain(1, self.id)
     }
@@ -1155,7 +1155,7 @@ package struct AccessToken: Hashable, Sendable, ProtoMessage {
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.id = try reader.plain(1)
         self.secretHash = try reader.plain(2)
-        self.principal = try reader.plain(3)
+        self.user = try reader.plain(3)
         self.role = try reader.plain(4)
         self.createdAt = try reader.plain(5)
         self.expiresAt = try reader.optional(6)
@@ -1168,7 +1168,7 @@ package struct AccessToken: Hashable, Sendable, ProtoMessage {
     package static func == (left: Self, right: Self) -> Bool {
         guard left.id.hasSameBytes(as: right.id) else { return false }
         guard left.secretHash == right.secretHash else { return false }
-        guard left.principal == right.principal else { return false }
+        guard left.user == right.user else { return false }
         guard left.role == right.role else { return false }
         guard left.createdAt == right.createdAt else { return false }
         guard left.expiresAt == right.expiresAt else { return false }
@@ -1180,18 +1180,18 @@ package struct AccessToken: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A notice to all shards that a case owner was removed from the directory (`gone`) or added again
+/// A notice to all shards that a case assignee was removed from the directory (`gone`) or added again
 /// (`back`).
 ///
 /// A `back` notice is deleted once all shards have received it. A `gone` notice is kept, so that the
-/// shards are notified if the owner is added again later.
-package struct OwnerNotice: Hashable, Sendable, ProtoMessage {
+/// shards are notified if the assignee is added again later.
+package struct AssigneeNotice: Hashable, Sendable, ProtoMessage {
     package enum Kind: UInt8, ProtoEnumeration {
         package typealias RawValue = UInt8
 
-        /// The principal was removed. Each shard must release the cases that this principal owns.
+        /// The user was removed. Each shard must release the cases that this user owns.
         case gone = 1
-        /// The principal is in the directory again.
+        /// The user is in the directory again.
         case back = 2
 
         package var label: String {
@@ -1202,21 +1202,21 @@ package struct OwnerNotice: Hashable, Sendable, ProtoMessage {
         }
     }
 
-    package var principal: PrincipalID
-    package var kind: OwnerNotice.Kind
+    package var user: UserID
+    package var kind: AssigneeNotice.Kind
     /// The log index of the command that created the notice. It distinguishes notices about the same
-    /// principal.
+    /// user.
     package var generation: UInt64
     /// The shards that have been notified.
     package var shardsDone: ShardSet
 
     package init(
-        principal: PrincipalID,
-        kind: OwnerNotice.Kind,
+        user: UserID,
+        kind: AssigneeNotice.Kind,
         generation: UInt64 = 0,
         shardsDone: ShardSet
     ) {
-        self.principal = principal
+        self.user = user
         self.kind = kind
         self.generation = generation
         self.shardsDone = shardsDone
@@ -1226,11 +1226,11 @@ package struct OwnerNotice: Hashable, Sendable, ProtoMessage {
         writer.plain(4, self.shardsDone)
         writer.plain(3, self.generation)
         writer.plain(2, self.kind)
-        writer.plain(1, self.principal)
+        writer.plain(1, self.user)
     }
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.principal = try reader.plain(1)
+        self.user = try reader.plain(1)
         self.kind = try reader.plain(2)
         self.generation = try reader.plain(3)
         self.shardsDone = try reader.plain(4)
@@ -1413,7 +1413,7 @@ package struct ReplicaDamage: Hashable, Sendable, ProtoMessage {
 /// The records are kept only on disk. The in-memory state holds their count and the last hash
 /// (`SystemMeta`). A record about a customer omits the name and contents, so that the customer's
 /// data can be erased.
-package struct DirectoryChangeRecord: Hashable, Sendable, ProtoMessage {
+package struct AuditEventRecord: Hashable, Sendable, ProtoMessage {
     /// The kind of entry that was changed. The numbers are those of its row in `SystemRecord`.
     package enum Subject: UInt8, ProtoEnumeration {
         package typealias RawValue = UInt8
@@ -1422,9 +1422,9 @@ package struct DirectoryChangeRecord: Hashable, Sendable, ProtoMessage {
         case settings = 5
         case team = 6
         case queue = 7
-        case principal = 8
+        case user = 8
         case token = 10
-        case reply = 15
+        case savedReply = 15
         case mailbox = 17
         case provider = 18
         case backup = 19
@@ -1445,9 +1445,9 @@ package struct DirectoryChangeRecord: Hashable, Sendable, ProtoMessage {
             case .settings: "settings"
             case .team: "team"
             case .queue: "queue"
-            case .principal: "principal"
+            case .user: "user"
             case .token: "token"
-            case .reply: "reply"
+            case .savedReply: "saved-reply"
             case .mailbox: "mailbox"
             case .provider: "provider"
             case .backup: "backup"
@@ -1468,12 +1468,12 @@ package struct DirectoryChangeRecord: Hashable, Sendable, ProtoMessage {
     /// A consecutive number, starting at 1.
     package var number: UInt64
     package var at: Timestamp
-    package var by: PrincipalID
+    package var by: UserID
     /// The author's role at the time of the change.
     package var role: Role
     /// The author's network address.
     package var origin: String
-    package var subject: DirectoryChangeRecord.Subject
+    package var subject: AuditEventRecord.Subject
     /// The name of the changed entry. Empty for settings and for customer data.
     package var name: String
     /// True if the change removed the entry.
@@ -1488,10 +1488,10 @@ package struct DirectoryChangeRecord: Hashable, Sendable, ProtoMessage {
     package init(
         number: UInt64 = 0,
         at: Timestamp,
-        by: PrincipalID,
+        by: UserID,
         role: Role,
         origin: String = "",
-        subject: DirectoryChangeRecord.Subject,
+        subject: AuditEventRecord.Subject,
         name: String = "",
         isRemoval: Bool = false,
         before: [UInt8]? = nil,
@@ -1981,15 +1981,15 @@ package struct SettingValues: Hashable, Sendable, ProtoMessage {
 /// `v1.Mailbox` for the fields.
 package struct MailboxRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
-        internal var address: String
+        internal var email: String
         internal var imap: String
         internal var smtp: String
         internal var user: String
         internal var provider: String
         internal var secret: [UInt8]
         internal var connectedAt: Timestamp
-        internal var problem: String
-        internal var takesTags: Bool
+        internal var error: String
+        internal var plusAddressing: Bool
         internal var emptiedAt: Timestamp
         internal var needsRereading: Bool
         internal var smtpUser: String
@@ -2004,15 +2004,15 @@ package struct MailboxRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
         internal var sentFolderProblem: String
 
         internal init(
-            address: String = "",
+            email: String = "",
             imap: String = "",
             smtp: String = "",
             user: String = "",
             provider: String = "",
             secret: [UInt8] = [],
             connectedAt: Timestamp,
-            problem: String = "",
-            takesTags: Bool = false,
+            error: String = "",
+            plusAddressing: Bool = false,
             emptiedAt: Timestamp = .zero,
             needsRereading: Bool = false,
             smtpUser: String = "",
@@ -2026,15 +2026,15 @@ package struct MailboxRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
             sendingProblem: String = "",
             sentFolderProblem: String = ""
         ) {
-            self.address = address
+            self.email = email
             self.imap = imap
             self.smtp = smtp
             self.user = user
             self.provider = provider
             self.secret = secret
             self.connectedAt = connectedAt
-            self.problem = problem
-            self.takesTags = takesTags
+            self.error = error
+            self.plusAddressing = plusAddressing
             self.emptiedAt = emptiedAt
             self.needsRereading = needsRereading
             self.smtpUser = smtpUser
@@ -2062,27 +2062,27 @@ package struct MailboxRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
             writer.plain(12, self.smtpUser)
             writer.plain(11, self.needsRereading)
             writer.plain(10, self.emptiedAt)
-            writer.plain(9, self.takesTags)
-            writer.plain(8, self.problem)
+            writer.plain(9, self.plusAddressing)
+            writer.plain(8, self.error)
             writer.plain(7, self.connectedAt)
             writer.plain(6, self.secret)
             writer.plain(5, self.provider)
             writer.plain(4, self.user)
             writer.plain(3, self.smtp)
             writer.plain(2, self.imap)
-            writer.plain(1, self.address)
+            writer.plain(1, self.email)
         }
 
         internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-            self.address = try reader.plain(1)
+            self.email = try reader.plain(1)
             self.imap = try reader.plain(2)
             self.smtp = try reader.plain(3)
             self.user = try reader.plain(4)
             self.provider = try reader.plain(5)
             self.secret = try reader.plain(6)
             self.connectedAt = try reader.plain(7)
-            self.problem = try reader.plain(8)
-            self.takesTags = try reader.plain(9)
+            self.error = try reader.plain(8)
+            self.plusAddressing = try reader.plain(9)
             self.emptiedAt = try reader.plain(10)
             self.needsRereading = try reader.plain(11)
             self.smtpUser = try reader.plain(12)
@@ -2098,15 +2098,15 @@ package struct MailboxRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
-            guard left.address.hasSameBytes(as: right.address) else { return false }
+            guard left.email.hasSameBytes(as: right.email) else { return false }
             guard left.imap.hasSameBytes(as: right.imap) else { return false }
             guard left.smtp.hasSameBytes(as: right.smtp) else { return false }
             guard left.user.hasSameBytes(as: right.user) else { return false }
             guard left.provider.hasSameBytes(as: right.provider) else { return false }
             guard left.secret == right.secret else { return false }
             guard left.connectedAt == right.connectedAt else { return false }
-            guard left.problem.hasSameBytes(as: right.problem) else { return false }
-            guard left.takesTags == right.takesTags else { return false }
+            guard left.error.hasSameBytes(as: right.error) else { return false }
+            guard left.plusAddressing == right.plusAddressing else { return false }
             guard left.emptiedAt == right.emptiedAt else { return false }
             guard left.needsRereading == right.needsRereading else { return false }
             guard left.smtpUser.hasSameBytes(as: right.smtpUser) else { return false }
@@ -2125,9 +2125,9 @@ package struct MailboxRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
 
     var box: Box<Fields>
 
-    package var address: String {
-        get { box.value.address }
-        _modify { Box.makeUnique(&box); yield &box.value.address }
+    package var email: String {
+        get { box.value.email }
+        _modify { Box.makeUnique(&box); yield &box.value.email }
     }
     package var imap: String {
         get { box.value.imap }
@@ -2154,13 +2154,13 @@ package struct MailboxRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
         get { box.value.connectedAt }
         _modify { Box.makeUnique(&box); yield &box.value.connectedAt }
     }
-    package var problem: String {
-        get { box.value.problem }
-        _modify { Box.makeUnique(&box); yield &box.value.problem }
+    package var error: String {
+        get { box.value.error }
+        _modify { Box.makeUnique(&box); yield &box.value.error }
     }
-    package var takesTags: Bool {
-        get { box.value.takesTags }
-        _modify { Box.makeUnique(&box); yield &box.value.takesTags }
+    package var plusAddressing: Bool {
+        get { box.value.plusAddressing }
+        _modify { Box.makeUnique(&box); yield &box.value.plusAddressing }
     }
     /// A recent time at which all mail in the inbox had been imported. It is updated a few times a
     /// day.
@@ -2222,15 +2222,15 @@ package struct MailboxRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
     }
 
     package init(
-        address: String = "",
+        email: String = "",
         imap: String = "",
         smtp: String = "",
         user: String = "",
         provider: String = "",
         secret: [UInt8] = [],
         connectedAt: Timestamp,
-        problem: String = "",
-        takesTags: Bool = false,
+        error: String = "",
+        plusAddressing: Bool = false,
         emptiedAt: Timestamp = .zero,
         needsRereading: Bool = false,
         smtpUser: String = "",
@@ -2244,7 +2244,7 @@ package struct MailboxRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
         sendingProblem: String = "",
         sentFolderProblem: String = ""
     ) {
-        box = Box(Fields(address: address, imap: imap, smtp: smtp, user: user, provider: provider, secret: secret, connectedAt: connectedAt, problem: problem, takesTags: takesTags, emptiedAt: emptiedAt, needsRereading: needsRereading, smtpUser: smtpUser, smtpSecret: smtpSecret, usesRelay: usesRelay, signedInAt: signedInAt, backlog: backlog, begun: begun, gaveUpAt: gaveUpAt, readingProblem: readingProblem, sendingProblem: sendingProblem, sentFolderProblem: sentFolderProblem))
+        box = Box(Fields(email: email, imap: imap, smtp: smtp, user: user, provider: provider, secret: secret, connectedAt: connectedAt, error: error, plusAddressing: plusAddressing, emptiedAt: emptiedAt, needsRereading: needsRereading, smtpUser: smtpUser, smtpSecret: smtpSecret, usesRelay: usesRelay, signedInAt: signedInAt, backlog: backlog, begun: begun, gaveUpAt: gaveUpAt, readingProblem: readingProblem, sendingProblem: sendingProblem, sentFolderProblem: sentFolderProblem))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -2340,13 +2340,13 @@ package struct BegunMail: Hashable, Sendable, ProtoMessage {
 }
 
 /// An OAuth provider, with the part that never leaves the nodes.
-package struct MailProviderRecord: Hashable, Sendable, ProtoMessage {
-    package var definition: MailProvider
+package struct EmailProviderRecord: Hashable, Sendable, ProtoMessage {
+    package var definition: EmailProvider
     /// The OAuth client secret, encrypted with a key that the nodes hold. Empty if there is none.
     package var secret: [UInt8]
 
     package init(
-        _ definition: MailProvider,
+        _ definition: EmailProvider,
         secret: [UInt8] = []
     ) {
         self.definition = definition
@@ -2553,18 +2553,18 @@ package struct Restoration: Hashable, Sendable, ProtoMessage {
 
 /// The progress of one person's email notifications. A new coordinator goes on from it.
 package struct NotificationMark: Hashable, Sendable, ProtoMessage {
-    package var principal: PrincipalID
+    package var user: UserID
     /// Events up to this time have been emailed, or the person has been at work since.
     package var through: Timestamp
     /// The time of the last attempt to send an email.
     package var attemptedAt: Timestamp?
 
     package init(
-        principal: PrincipalID,
+        user: UserID,
         through: Timestamp,
         attemptedAt: Timestamp? = nil
     ) {
-        self.principal = principal
+        self.user = user
         self.through = through
         self.attemptedAt = attemptedAt
     }
@@ -2572,11 +2572,11 @@ package struct NotificationMark: Hashable, Sendable, ProtoMessage {
     package func writeFields(to writer: inout ProtoWriter) {
         writer.optional(3, self.attemptedAt)
         writer.plain(2, self.through)
-        writer.plain(1, self.principal)
+        writer.plain(1, self.user)
     }
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.principal = try reader.plain(1)
+        self.user = try reader.plain(1)
         self.through = try reader.plain(2)
         self.attemptedAt = try reader.optional(3)
     }
@@ -2587,7 +2587,7 @@ package struct WebhookRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
     struct Fields: Hashable, Sendable {
         internal var name: String
         internal var url: String
-        internal var principal: String
+        internal var user: String
         internal var events: [String]
         internal var format: WebhookFormat
         internal var isPaused: Bool
@@ -2603,7 +2603,7 @@ package struct WebhookRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
         internal init(
             name: String = "",
             url: String = "",
-            principal: String = "",
+            user: String = "",
             events: [String] = [],
             format: WebhookFormat = .json,
             isPaused: Bool = false,
@@ -2618,7 +2618,7 @@ package struct WebhookRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
         ) {
             self.name = name
             self.url = url
-            self.principal = principal
+            self.user = user
             self.events = events
             self.format = format
             self.isPaused = isPaused
@@ -2644,7 +2644,7 @@ package struct WebhookRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
             writer.plain(6, self.isPaused)
             writer.plain(5, self.format)
             writer.repeated(4, self.events)
-            writer.plain(3, self.principal)
+            writer.plain(3, self.user)
             writer.plain(2, self.url)
             writer.plain(1, self.name)
         }
@@ -2652,7 +2652,7 @@ package struct WebhookRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
         internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
             self.name = try reader.plain(1)
             self.url = try reader.plain(2)
-            self.principal = try reader.plain(3)
+            self.user = try reader.plain(3)
             self.events = try reader.repeated(4)
             self.format = try reader.plain(5)
             self.isPaused = try reader.plain(6)
@@ -2669,7 +2669,7 @@ package struct WebhookRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
         internal static func == (left: Self, right: Self) -> Bool {
             guard left.name.hasSameBytes(as: right.name) else { return false }
             guard left.url.hasSameBytes(as: right.url) else { return false }
-            guard left.principal.hasSameBytes(as: right.principal) else { return false }
+            guard left.user.hasSameBytes(as: right.user) else { return false }
             guard left.events.hasSameBytes(as: right.events) else { return false }
             guard left.format == right.format else { return false }
             guard left.isPaused == right.isPaused else { return false }
@@ -2695,9 +2695,9 @@ package struct WebhookRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
         get { box.value.url }
         _modify { Box.makeUnique(&box); yield &box.value.url }
     }
-    package var principal: String {
-        get { box.value.principal }
-        _modify { Box.makeUnique(&box); yield &box.value.principal }
+    package var user: String {
+        get { box.value.user }
+        _modify { Box.makeUnique(&box); yield &box.value.user }
     }
     /// Unique, in the order of `WebhookEventType`.
     package var events: [String] {
@@ -2752,7 +2752,7 @@ package struct WebhookRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
     package init(
         name: String = "",
         url: String = "",
-        principal: String = "",
+        user: String = "",
         events: [String] = [],
         format: WebhookFormat = .json,
         isPaused: Bool = false,
@@ -2765,7 +2765,7 @@ package struct WebhookRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
         headerValue: [UInt8] = [],
         headerUpdatedAt: Timestamp = .zero
     ) {
-        box = Box(Fields(name: name, url: url, principal: principal, events: events, format: format, isPaused: isPaused, secret: secret, secretRenewedAt: secretRenewedAt, lastSkipped: lastSkipped, progress: progress, formerSecret: formerSecret, headerName: headerName, headerValue: headerValue, headerUpdatedAt: headerUpdatedAt))
+        box = Box(Fields(name: name, url: url, user: user, events: events, format: format, isPaused: isPaused, secret: secret, secretRenewedAt: secretRenewedAt, lastSkipped: lastSkipped, progress: progress, formerSecret: formerSecret, headerName: headerName, headerValue: headerValue, headerUpdatedAt: headerUpdatedAt))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }

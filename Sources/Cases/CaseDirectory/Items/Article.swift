@@ -34,9 +34,9 @@ extension ArticleRecord: DirectoryItem {
         text = Self.plainLines(text)
         try validateLanguage()
         try validateQuestions()
-        guard !isAutomatic || isPublic && !text.isEmpty else {
+        guard !aiApproved || isPublic && !text.isEmpty else {
             throw .invalid(
-                field: "article.is_automatic",
+                field: "article.ai_approved",
                 reason: "needs a public article with a text"
             )
         }
@@ -87,10 +87,10 @@ extension ArticleRecord: DirectoryItem {
 
 extension ArticleRecord {
     /// True for a made-up article that the cluster wrote, and that no person has edited.
-    package var isSample: Bool { changedBy == nil }
+    package var isSample: Bool { updatedBy == nil }
 
     /// True if the AI agent may offer the article to a real customer.
-    package var isSendable: Bool { isAutomatic && !isSample }
+    package var mayBeOffered: Bool { aiApproved && !isSample }
 
     /// The earlier versions that have a row, oldest first: the latest ones, and those that brought
     /// the latest texts. Replies link to texts, and any agent can make versions by adding questions.
@@ -117,7 +117,7 @@ extension ArticleRecord {
     }
 }
 
-extension DirectoryEntry {
-    /// True if the principal may decide which words customers get from the knowledge base.
+extension UserRecord {
+    /// True if the user may decide which words customers get from the knowledge base.
     var mayPublish: Bool { isAdmin || role == .supervisor }
 }

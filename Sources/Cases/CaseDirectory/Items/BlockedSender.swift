@@ -76,7 +76,7 @@ extension SystemState {
                 [$0]
             } ?? []
         // Quotes around the local part name the same mailbox (RFC 5322, 3.2.4).
-        for given in [requester.address, requester.address.filter { $0 != "\"" && $0 != "\\" }] {
+        for given in [requester.email, requester.email.filter { $0 != "\"" && $0 != "\\" }] {
             guard let uri = ContactURI.mail(given), let address = ContactURI.address(in: uri)
             else { continue }
             names.append(address)
@@ -89,8 +89,8 @@ extension SystemState {
     }
 
     /// Returns the entries for these identities' own addresses and numbers, and none for a domain.
-    package func blocks(ofIdentities identities: [PrincipalID]) -> [BlockedSender] {
-        identities.flatMap { principal($0)?.contacts ?? [$0.rawValue] }
+    package func blocks(ofIdentities identities: [UserID]) -> [BlockedSender] {
+        identities.flatMap { user($0)?.contacts ?? [$0.rawValue] }
             .compactMap(BlockedSender.name(ofContact:))
             .compactMap { blockedSenderTable[TextKey($0)] }
     }
@@ -102,12 +102,12 @@ extension SystemState {
     /// customer, and for colleagues, who may have forwarded the spam. An email with another address
     /// in Reply-To may come from a service that writes for many customers, such as a marketplace.
     package func senderToBlock(of record: CaseRecord, createdAs new: NewCase) -> String? {
-        let identity = record.requester.principal.rawValue
+        let identity = record.requester.identity.rawValue
         let details = new.firstMessage.interaction?.info ?? []
-        guard new.requester.principal == record.requester.principal, !record.isUnverified,
+        guard new.requester.identity == record.requester.identity, !record.isUnverified,
             !record.isSample, vouchesForSender(of: new),
             !details.contains(where: { $0.name == "reply-to" }),
-            [.email, .call].contains(new.firstMessage.interaction?.channel) || new.call != nil,
+            [.email, .phone].contains(new.firstMessage.interaction?.channel) || new.call != nil,
             let name = BlockedSender.name(ofContact: identity)
         else { return nil }
         let domains = BlockedSender.domains(of: Self.host(of: name))
@@ -123,7 +123,7 @@ extension SystemState {
         let details = new.firstMessage.interaction?.info ?? []
         let isTyped = new.isUnverified || details.contains { $0.name == "through" }
         let isUnproved = details.contains { $0.name == Interaction.sender }
-        return !isTyped && (!isUnproved || settings.trustedMailServers.isEmpty)
+        return !isTyped && (!isUnproved || settings.trustedEmailServers.isEmpty)
     }
 
     private static func host(of address: String) -> String {
@@ -134,7 +134,7 @@ extension SystemState {
     /// spammers soon change their addresses. An entry that was made by hand always stays.
     mutating func block(
         _ sender: BlockedSender,
-        by actor: PrincipalID?
+        by actor: UserID?
     ) throws(SystemRefusal) -> String {
         var sender = sender
         sender.blockedAtMs = meta.now.rawValue

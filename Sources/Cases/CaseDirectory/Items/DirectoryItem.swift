@@ -47,7 +47,7 @@ extension RenamableItem {
 /// The constants of one kind of ``DirectoryItem``.
 package struct DirectoryKind: Sendable {
     /// Identifies the kind in commands, in the audit log and in the keys of stored rows.
-    package let subject: DirectoryChangeRecord.Subject
+    package let subject: AuditEventRecord.Subject
     /// The field that a refusal names if there would be more than `countMax` items.
     package let plural: String
     let countMax: Int
@@ -67,7 +67,7 @@ extension SystemCommand {
         .putItem(item.record, renameFrom: oldName)
     }
 
-    package static func remove(_ subject: DirectoryChangeRecord.Subject, _ name: String) -> Self {
+    package static func remove(_ subject: AuditEventRecord.Subject, _ name: String) -> Self {
         .removeItem(subject, name)
     }
 
@@ -78,8 +78,8 @@ extension SystemCommand {
     /// The kind and the name of the item that the command puts or removes. Nil for other commands.
     var target: (type: any DirectoryItem.Type, name: String)? {
         switch self {
-        case .putPrincipal(let entry): return (DirectoryEntry.self, entry.name)
-        case .removePrincipal(let id): return (DirectoryEntry.self, id.rawValue)
+        case .putUser(let entry): return (UserRecord.self, entry.name)
+        case .removeUser(let id): return (UserRecord.self, id.rawValue)
         case .putMailbox(let mailbox, _): return (MailboxRecord.self, mailbox.name)
         case .putItem(let row, _):
             guard let item = row.item else { return nil }

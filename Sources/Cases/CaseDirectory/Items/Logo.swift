@@ -23,7 +23,7 @@ extension LogoRecord: DirectoryItem {
     package var path: String { Brand.logoFolder + digest }
 
     package mutating func validate(in state: SystemState) throws(SystemRefusal) {
-        guard Brand.logoTypes.contains(mediaType) else {
+        guard Brand.logoTypes.contains(contentType) else {
             throw .invalid(field: "content", reason: "takes a PNG, JPEG, GIF or WebP image")
         }
         digest = String(

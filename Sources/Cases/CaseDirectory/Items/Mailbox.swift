@@ -11,7 +11,7 @@ extension MailboxRecord: DirectoryItem {
         isRestorable: false,
         fixedNameReason: "it is the account at the mail server: connect the other mailbox instead"
     )
-    package var name: String { address }
+    package var name: String { email }
 
     package var withoutSecrets: Self {
         var mailbox = self
@@ -24,7 +24,7 @@ extension MailboxRecord: DirectoryItem {
     }
 }
 
-extension MailProviderRecord: RenamableItem {
+extension EmailProviderRecord: RenamableItem {
     package static let directoryKind = DirectoryKind(
         subject: .provider,
         plural: "providers",
@@ -50,7 +50,7 @@ extension MailProviderRecord: RenamableItem {
     }
 
     package func referrer(in state: SystemState) -> String? {
-        mailboxes(in: state).first.map { "mailbox \($0.address)" }
+        mailboxes(in: state).first.map { "mailbox \($0.email)" }
     }
 
     package func references(renamedTo newName: String, in state: SystemState) -> [SystemRecord] {
@@ -69,8 +69,8 @@ extension MailProviderRecord: RenamableItem {
     /// The built-in OAuth providers. The admin only has to supply the credentials of their OAuth
     /// application. A release may safely change this list, because applying log entries never reads
     /// it.
-    static let predefined: [MailProviderRecord] = [
-        MailProvider(
+    static let predefined: [EmailProviderRecord] = [
+        EmailProvider(
             name: "google",
             authorizeURL:
                 "https://accounts.google.com/o/oauth2/v2/auth?access_type=offline&prompt=consent",
@@ -79,7 +79,7 @@ extension MailProviderRecord: RenamableItem {
             imap: "imaps://imap.gmail.com",
             smtp: "smtps://smtp.gmail.com"
         ),
-        MailProvider(
+        EmailProvider(
             name: "microsoft",
             authorizeURL: "https://login.microsoftonline.com/common/oauth2/v2.0/authorize",
             tokenURL: "https://login.microsoftonline.com/common/oauth2/v2.0/token",
@@ -88,7 +88,7 @@ extension MailProviderRecord: RenamableItem {
             imap: "imaps://outlook.office365.com",
             smtp: "smtp://smtp.office365.com:587"
         ),
-    ].map { MailProviderRecord($0) }
+    ].map { EmailProviderRecord($0) }
 }
 
 extension SystemState {
@@ -97,9 +97,9 @@ extension SystemState {
     package func mailbox(_ address: String) -> MailboxRecord? { mailboxTable[TextKey(address)] }
 
     /// Stored and predefined providers, sorted by name.
-    package var mailProviders: [MailProviderRecord] {
+    package var mailProviders: [EmailProviderRecord] {
         (providerTable.sorted
-            + MailProviderRecord.predefined.filter { providerTable[TextKey($0.name)] == nil })
+            + EmailProviderRecord.predefined.filter { providerTable[TextKey($0.name)] == nil })
             .sorted {
                 $0.name < $1.name
             }
@@ -107,11 +107,11 @@ extension SystemState {
 
     /// Returns the queue that receives mail for `address`, or the default queue if there is none.
     package func queueID(ofMailbox address: String) -> QueueID {
-        queueFacts(forRecipients: [address], channel: .email)?.id ?? settings.defaultQueue
+        queueRef(forRecipients: [address], channel: .email)?.id ?? settings.defaultQueue
     }
 
     mutating func put(_ mailbox: MailboxRecord, for id: QueueID) throws(SystemRefusal) -> String {
-        guard let uri = ContactURI.mail(mailbox.address) else {
+        guard let uri = ContactURI.mail(mailbox.email) else {
             throw .invalid(field: "address", reason: "is not a mail address")
         }
         guard var queue = queue(id) else { throw .notFound(field: "queue", id: id.rawValue) }
@@ -126,7 +126,7 @@ extension SystemState {
             _ = try put(queue)
         }
         var mailbox = mailbox
-        if let known = self.mailbox(mailbox.address) {
+        if let known = self.mailbox(mailbox.email) {
             (mailbox.emptiedAt, mailbox.needsRereading) = (known.emptiedAt, known.needsRereading)
         } else if let restoration, isClosed {
             // Read the mailbox again from the restore point. The original cluster may have fetched
@@ -134,7 +134,7 @@ extension SystemState {
             (mailbox.emptiedAt, mailbox.needsRereading) = (restoration.cut, true)
         }
         store(.mailbox(mailbox))
-        return mailbox.address
+        return mailbox.email
     }
 
     mutating func update(
@@ -143,13 +143,13 @@ extension SystemState {
     ) throws(SystemRefusal) -> String {
         var (old, new) = (old, new)
         // The reader changes `begun` for each email. That must not defeat other nodes' updates.
-        if old.begun == new.begun, let begun = mailbox(new.address)?.begun {
+        if old.begun == new.begun, let begun = mailbox(new.email)?.begun {
             (old.begun, new.begun) = (begun, begun)
         }
-        guard mailbox(new.address) == old else {
+        guard mailbox(new.email) == old else {
             throw .directoryChanged(current: meta.directoryVersion)
         }
         store(.mailbox(new))
-        return new.address
+        return new.email
     }
 }

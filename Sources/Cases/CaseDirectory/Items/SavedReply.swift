@@ -4,7 +4,7 @@ import Primitives
 
 extension SavedReply: RenamableItem {
     package static let directoryKind = DirectoryKind(
-        subject: .reply,
+        subject: .savedReply,
         plural: "replies",
         countMax: SystemLimits.repliesMax,
         editors: [.admin, .supervisor]

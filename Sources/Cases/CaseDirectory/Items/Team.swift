@@ -16,6 +16,6 @@ extension TeamRecord: DirectoryItem {
 
     package func referrer(in state: SystemState) -> String? {
         state.queueTable.first { $0.team == id }.map { "queue \($0.id)" }
-            ?? state.principalTable.first { $0.teams.contains(id) }.map { "principal \($0.id)" }
+            ?? state.userTable.first { $0.teams.contains(id) }.map { "user \($0.id)" }
     }
 }

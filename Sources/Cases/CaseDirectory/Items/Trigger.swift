@@ -91,13 +91,13 @@ extension Trigger: RenamableItem {
         try IDText.checkTitle(text, field: field)
     }
 
-    /// Returns addresses, domains, numbers and widgets in the spelling of `TriggerFacts`.
+    /// Returns addresses, domains, numbers and widgets in the spelling of `TriggerInput`.
     private static func parties(_ texts: [String], field: String) throws(SystemRefusal) -> [String]
     {
         try texts.map { text throws(SystemRefusal) in
             // A wildcard is a valid part of an address, but would never match what its author means.
             if !text.utf8.contains(0x2A), let uri = ContactURI.normalized(text) {
-                return TriggerFacts.party(uri)
+                return TriggerInput.party(uri)
             }
             let domain = String(decoding: text.utf8.drop { $0 == 0x40 }, as: UTF8.self)
             guard domain.utf8.contains(0x2E),
@@ -110,7 +110,7 @@ extension Trigger: RenamableItem {
                         "takes email addresses, domains, numbers as +4681234567, and widget:name"
                 )
             }
-            return String(decoding: TriggerFacts.party(uri).utf8.dropFirst(2), as: UTF8.self)
+            return String(decoding: TriggerInput.party(uri).utf8.dropFirst(2), as: UTF8.self)
         }.sortedOnce
     }
 }

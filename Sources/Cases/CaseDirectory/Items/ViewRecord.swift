@@ -19,7 +19,7 @@ extension ViewRecord: DirectoryItem {
     package mutating func validate(in state: SystemState) throws(SystemRefusal) {
         guard !view.name.isBlank else { throw .invalid(field: "view.name", reason: "is empty") }
         try IDText.checkTitle(view.name, field: "view.name")
-        try IDText.checkTitle(view.words, field: "view.words")
+        try IDText.checkTitle(view.query, field: "view.words")
         guard !view.statuses.contains(.deleted) else {
             throw .invalid(field: "view.statuses", reason: "can't include the trash")
         }
@@ -29,9 +29,11 @@ extension ViewRecord: DirectoryItem {
         guard view.queue.isEmpty || state.queue(QueueID(view.queue)) != nil else {
             throw .notFound(field: "view.queue", id: view.queue)
         }
-        let owner = PrincipalID(view.owner)
-        guard ["", "me"].contains(view.owner) || state.hasKnown(owner) || owner == .assistant else {
-            throw .notFound(field: "view.owner", id: view.owner)
+        let assignee = UserID(view.assignee)
+        guard
+            ["", "me"].contains(view.assignee) || state.hasKnown(assignee) || assignee == .assistant
+        else {
+            throw .notFound(field: "view.assignee", id: view.assignee)
         }
         let statuses = view.list.statuses
         view.statuses = CaseStatus.allCases.filter(statuses.contains)
@@ -39,7 +41,7 @@ extension ViewRecord: DirectoryItem {
     }
 
     /// Supervisors keep the shared views, and each staff member their own.
-    func isEditable(by entry: DirectoryEntry) -> Bool {
+    func isEditable(by entry: UserRecord) -> Bool {
         guard let person else { return Self.directoryKind.editors.contains(entry.role) }
         return entry.role.hasViews && TextKey(person.rawValue) == TextKey(entry.name)
     }
@@ -56,12 +58,12 @@ extension Role {
 
 extension SystemState {
     /// Returns a person's own views, then the shared ones, each sorted by name.
-    package func views(for person: PrincipalID) -> [SavedView] {
+    package func views(for person: UserID) -> [SavedView] {
         (views(of: person) + views(of: nil)).map(\.view)
     }
 
     /// Returns a person's own views, or the shared ones for nil.
-    func views(of person: PrincipalID?) -> [ViewRecord] {
+    func views(of person: UserID?) -> [ViewRecord] {
         viewsByPerson[TextKey(person?.rawValue ?? "")]?.compactMap { viewTable[TextKey($0)] } ?? []
     }
 

@@ -30,10 +30,10 @@ extension WebhookRecord: RenamableItem {
             )
         }
         let known = state.webhook(name)
-        guard state.reader(of: self) != nil || known?.principal.hasSameBytes(as: principal) == true
+        guard state.reader(of: self) != nil || known?.user.hasSameBytes(as: user) == true
         else {
             throw .invalid(
-                field: "webhook.principal",
+                field: "webhook.user",
                 reason: "takes the name of an agent, supervisor, reviewer or AI agent"
             )
         }
@@ -155,10 +155,10 @@ extension SystemState {
 
     /// The actor whose rights decide what a webhook gets. Nil if its account can no longer read cases.
     package func reader(of webhook: WebhookRecord) -> Actor? {
-        guard !webhook.principal.isEmpty else {
-            return Actor(id: PrincipalID(""), role: .supervisor)
+        guard !webhook.user.isEmpty else {
+            return Actor(id: UserID(""), role: .supervisor)
         }
-        return actor(PrincipalID(webhook.principal)).flatMap {
+        return actor(UserID(webhook.user)).flatMap {
             $0.role.readsCases ? $0 : nil
         }
     }
@@ -168,10 +168,10 @@ extension SystemState {
         guard !webhook.isPaused else { return nil }
         guard reader(of: webhook) != nil else {
             return
-                "its account \(webhook.principal) is removed or may read no cases: choose another"
+                "its account \(webhook.user) is removed or may read no cases: choose another"
         }
         return webhook.progress.failing.first { $0.attempt >= WebhookProgress.attemptsOfProblem }?
-            .problem
+            .error
     }
 
     package var webhookProblems: [Problem] {
@@ -180,7 +180,7 @@ extension SystemState {
                 return Problem(.webhook, of: webhook.name, reason)
             }
             guard !webhook.isPaused, let last = webhook.progress.setAside.last else { return nil }
-            let reason = "\(webhook.progress.setAside.count) set aside: \(last.problem)"
+            let reason = "\(webhook.progress.setAside.count) set aside: \(last.error)"
             return Problem(.webhookSetAside, of: webhook.name, reason)
         }
     }

@@ -36,7 +36,7 @@ extension WidgetRecord: DirectoryItem {
         generation = known?.generation ?? state.directoryVersion
         if signingKey.isEmpty {
             signingKey = known?.signingKey ?? []
-            definition.keyMadeAtMs = known?.definition.keyMadeAtMs ?? 0
+            definition.keyCreatedAtMs = known?.definition.keyCreatedAtMs ?? 0
         }
     }
 

@@ -21,23 +21,23 @@ extension WorkQueue: DirectoryItem {
             field: "queue.addresses"
         )
         for recipient in recipients {
-            if let owner = state.queueID(ofRecipient: recipient), owner != id {
-                throw .exists(field: "queue.addresses", id: owner.rawValue)
+            if let assignee = state.queueID(ofRecipient: recipient), assignee != id {
+                throw .exists(field: "queue.addresses", id: assignee.rawValue)
             }
             try state.checkIsNotStaffEmail(recipient, field: "queue.addresses")
         }
         requiredSkills = try Validation.skills(requiredSkills, field: "queue.skills")
-        guard SystemLimits.offerTimeBounds.contains(offerTime) else {
-            throw .invalid(field: "queue.offer_time", reason: "takes 5s to 7d")
+        guard SystemLimits.acceptTimeoutBounds.contains(acceptTimeout) else {
+            throw .invalid(field: "queue.accept_timeout", reason: "takes 5s to 7d")
         }
-        try check(absentTime, field: "queue.absent_time")
-        for id in helpers where state.principal(id)?.role != .supervisor {
-            guard state.principal(id) != nil else {
+        try check(unassignAfter, field: "queue.unassign_after")
+        for id in supervisors where state.user(id)?.role != .supervisor {
+            guard state.user(id) != nil else {
                 throw .notFound(field: "queue.helpers", id: id.rawValue)
             }
             throw .invalid(field: "queue.helpers", reason: "takes supervisors")
         }
-        helpers = helpers.map(\.rawValue).sortedOnce.map { PrincipalID($0) }
+        supervisors = supervisors.map(\.rawValue).sortedOnce.map { UserID($0) }
     }
 
     private func check(_ time: TimeSpan, field: String) throws(SystemRefusal) {
@@ -48,9 +48,11 @@ extension WorkQueue: DirectoryItem {
 
     package func referrer(in state: SystemState) -> String? {
         if state.settings.defaultQueue == id { return "setting default-queue" }
-        return state.principalTable.first { $0.queues.contains(id) }.map { "principal \($0.id)" }
+        return state.userTable.first { $0.queues.contains(id) }.map { "user \($0.id)" }
             ?? state.widgetTable.first { $0.queue == id }.map { "widget \($0.name)" }
             ?? state.trigger { $0.queue.hasSameBytes(as: name) }
-            ?? state.replyTable.first { $0.queue.hasSameBytes(as: name) }.map { "macro \($0.name)" }
+            ?? state.savedReplyTable.first { $0.queue.hasSameBytes(as: name) }.map {
+                "macro \($0.name)"
+            }
     }
 }

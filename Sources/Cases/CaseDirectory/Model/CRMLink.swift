@@ -4,7 +4,7 @@ import Primitives
 /// The template of the link to a customer in the CRM.
 package struct CRMLink {
     private static let placeholders: [String: @Sendable (Customer) -> String?] = [
-        "email": { $0.addresses.first }, "phone": { $0.phones.first }, "name": { $0.name },
+        "email": { $0.emails.first }, "phone": { $0.phones.first }, "name": { $0.name },
         "company": { $0.company },
     ]
 

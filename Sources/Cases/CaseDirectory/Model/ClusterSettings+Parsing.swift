@@ -54,7 +54,7 @@ extension ClusterSettings {
 
     /// Validates a time zone name. It is used as a file path, so it must be relative and contain no
     /// dots.
-    static func zoneName(_ text: String) -> String? {
+    static func timeZoneName(_ text: String) -> String? {
         let signs = Array("/_+-".utf8)
         let fits = text.utf8.allSatisfy { byte in
             (UInt8(ascii: "0")...UInt8(ascii: "9")).contains(byte)

@@ -18,16 +18,16 @@ extension ClusterSettings {
             "a time of day, as 02:00, or a period, as every 5s (1s to 7d)",
             "02:00",
             "When the nightly run archives what was closed before.",
-            { $0.night.description },
-            { assign(NightSchedule($1), to: &$0.night) }
+            { $0.archiveTime.description },
+            { assign(ArchiveSchedule($1), to: &$0.archiveTime) }
         ),
         row(
-            .zone,
+            .timeZone,
             "a name of the zone database, as Europe/Stockholm",
             "The time zone of business hours, reports and the nightly run."
         ),
         row(
-            .hours,
+            .businessHours,
             "days and times, as mon-fri 08:00-12:00 13:00-17:00, sat 10:00-14:00, or always",
             "The business hours, which SLA targets and reminders count. A queue may have its own."
         ),
@@ -37,17 +37,17 @@ extension ClusterSettings {
             "The days on which the company is closed. A queue may have its own."
         ),
         row(
-            .sla,
+            .slaTargets,
             "targets with commas between them, as first_response 4h, urgent first_response 30m, or none",
             "The SLA targets for first_response, next_response and resolution, in business hours. A queue may have its own."
         ),
         row(
-            .slaAlert,
+            .alertWhenOverdue,
             "on or off",
             "Supervisors are alerted when a case is overdue. A queue may decide otherwise."
         ),
         row(
-            .acknowledge,
+            .sendAcknowledgement,
             "on or off",
             "Each email that opens a case is acknowledged. A queue may decide otherwise."
         ),
@@ -67,9 +67,9 @@ extension ClusterSettings {
             "The reminder. Empty: a standard text in the customer's language."
         ),
         row(
-            .silenceAfter,
+            .noReplyTimeout,
             "a duration from 1s to 90d",
-            "The working days after which a pending case, or one parked without a date, returns to its owner. A queue may have its own."
+            "The working days after which a pending case, or one parked without a date, returns to its assignee. A queue may have its own."
         ),
         row(
             "key-retention",
@@ -181,28 +181,28 @@ extension ClusterSettings {
             }
         ),
         row(
-            "mail-relay",
+            "email-relay",
             "a directory's absolute path, smtp://HOST:PORT or smtps://HOST:PORT, with USER@ before the host to sign in, or nothing",
             "",
-            "The mail server that sends email to customers (see casenode --mail-secret-file), or a directory that gets it as .eml files; empty: none is sent.",
-            { $0.mailRelay },
-            { assign(relayURL($1) ?? directory($1), to: &$0.mailRelay) }
+            "The mail server that sends email to customers (see casenode --email-secret-file), or a directory that gets it as .eml files; empty: none is sent.",
+            { $0.emailRelay },
+            { assign(relayURL($1) ?? directory($1), to: &$0.emailRelay) }
         ),
         row(
-            "desk-address",
+            "public-url",
             "https://HOST or http://HOST, or nothing",
             "",
             "Where customers reach the desk: mails to them end with a link to their case; empty: without one.",
-            { $0.deskAddress },
-            { assign(site($1), to: &$0.deskAddress) }
+            { $0.publicURL },
+            { assign(site($1), to: &$0.publicURL) }
         ),
         row(
-            "centre-name",
+            "company-name",
             "a name of at most 256 bytes, or nothing",
             "",
             "The company name, in emails and on the customers' pages.",
-            { $0.centreName },
-            { assign($1.utf8.count <= 256 ? $1 : nil, to: &$0.centreName) }
+            { $0.companyName },
+            { assign($1.utf8.count <= 256 ? $1 : nil, to: &$0.companyName) }
         ),
         row(
             "brand-color",
@@ -354,28 +354,28 @@ extension ClusterSettings {
             { $0.languageModel.setSealedKey($1) }
         ),
         row(
-            "mail-rate",
+            "email-rate",
             "a number from 0 to 1000000",
             "0",
             "Mails a minute that the mail relay gets at most, shared by the nodes; 0: as many as it takes.",
-            { String($0.mailRate) },
-            { assign($1 == "0" ? 0 : rate($1), to: &$0.mailRate) }
+            { String($0.emailRate) },
+            { assign($1 == "0" ? 0 : rate($1), to: &$0.emailRate) }
         ),
         row(
-            "mail-return-tags",
+            "email-return-tags",
             "on or off",
             "on",
             "Answers come back to support+ID@example.com, so that each report finds its case; off: your server takes no + there.",
-            { $0.mailReturnTags ? "on" : "off" },
-            { assign(["on": true, "off": false][$1], to: &$0.mailReturnTags) }
+            { $0.emailReturnTags ? "on" : "off" },
+            { assign(["on": true, "off": false][$1], to: &$0.emailReturnTags) }
         ),
         row(
-            "automatic-mails",
+            "automatic-emails",
             "a number from 1 to 1000",
             "4",
             "Acknowledgements that one mail address gets in an hour, at most.",
-            { String($0.automaticMails) },
-            { assign(rate($1).flatMap { $0 <= 1_000 ? $0 : nil }, to: &$0.automaticMails) }
+            { String($0.automaticEmails) },
+            { assign(rate($1).flatMap { $0 <= 1_000 ? $0 : nil }, to: &$0.automaticEmails) }
         ),
         row(
             "acknowledgements",
@@ -386,28 +386,28 @@ extension ClusterSettings {
             { assign(rate($1), to: &$0.acknowledgements) }
         ),
         row(
-            "trusted-mail-server",
+            "trusted-email-server",
             "host names, as mx.example.com, with spaces between them, or nothing",
             "",
             "The name at the head of the Authentication-Results that your mail server adds; empty: no sender counts as proved.",
-            { $0.trustedMailServers.joined(separator: " ") },
-            { assign(words($1) { isHost($0) }, to: &$0.trustedMailServers) }
+            { $0.trustedEmailServers.joined(separator: " ") },
+            { assign(words($1) { isHost($0) }, to: &$0.trustedEmailServers) }
         ),
         row(
-            "mail-domains",
+            "email-domains",
             "domains, as example.com, with spaces between them, or nothing",
             "",
             "Your own mail domains: their forms write for customers, whom Reply-To names; empty: those of the queues' addresses.",
-            { $0.mailDomains.joined(separator: " ") },
-            { assign(words($1) { isHost($0) }, to: &$0.mailDomains) }
+            { $0.emailDomains.joined(separator: " ") },
+            { assign(words($1) { isHost($0) }, to: &$0.emailDomains) }
         ),
         row(
-            "mail-forms",
+            "email-forms",
             "mail addresses with spaces between them, or nothing",
             "",
             "Forms and groups elsewhere that write for customers, whom Reply-To names.",
-            { $0.mailForms.joined(separator: " ") },
-            { assign(words($1) { ContactURI.mail($0) != nil }, to: &$0.mailForms) }
+            { $0.emailForms.joined(separator: " ") },
+            { assign(words($1) { ContactURI.mail($0) != nil }, to: &$0.emailForms) }
         ),
         row(
             "erase-after",

@@ -11,9 +11,9 @@ package struct ClusterSettings: Hashable, Sendable {
     /// How long a chat's visitor waits for the built-in AI agent before the chat rings.
     package internal(set) var aiChatWait = TimeSpan.seconds(3)
     /// The schedule of the nightly job that archives closed cases.
-    package internal(set) var night = NightSchedule.daily(minute: 120)
+    package internal(set) var archiveTime = ArchiveSchedule.daily(minute: 120)
     /// The cluster's time zone, by its name in the zone database.
-    package var zone: String { rules.service.hours.zone }
+    package var timeZone: String { rules.service.hours.timeZone }
     /// The company's SLA, business hours and automatic emails. `SystemState.rules(of:)` adds what a
     /// queue overrides.
     package internal(set) var rules = QueueRules()
@@ -45,11 +45,11 @@ package struct ClusterSettings: Hashable, Sendable {
 
     /// The destination of outgoing mail: an SMTP relay's URL without a password, or the absolute
     /// path of a directory. If empty, no mail is sent.
-    package internal(set) var mailRelay = ""
+    package internal(set) var emailRelay = ""
     /// The web UI's public URL, without a path. If empty, mails contain no link to the web UI.
-    package internal(set) var deskAddress = ""
+    package internal(set) var publicURL = ""
     /// The help desk's name as shown to customers.
-    package internal(set) var centreName = ""
+    package internal(set) var companyName = ""
     /// The color of emails and public pages, as `#rrggbb`.
     package internal(set) var brandColor = Brand.usualColor
     /// The URL of the company's own site. May be empty.
@@ -68,23 +68,23 @@ package struct ClusterSettings: Hashable, Sendable {
     package internal(set) var showsChecklist = true
     /// The maximum number of mails per minute that the cluster sends to the relay, or 0 for no
     /// limit.
-    package internal(set) var mailRate: Int64 = 0
+    package internal(set) var emailRate: Int64 = 0
     /// Whether a reply's return address contains a tag that identifies the reply, as in
     /// `support+ID@example.com`.
-    package internal(set) var mailReturnTags = true
+    package internal(set) var emailReturnTags = true
     /// The maximum number of automatic mails per address and hour.
-    package internal(set) var automaticMails: Int64 = 4
+    package internal(set) var automaticEmails: Int64 = 4
     /// The maximum number of acknowledgement mails per hour for the whole help desk.
     package internal(set) var acknowledgements: Int64 = 200
     /// The names that the help desk's mail server uses in Authentication-Results headers, in lower
     /// case.
-    package internal(set) var trustedMailServers: [String] = []
+    package internal(set) var trustedEmailServers: [String] = []
     /// The help desk's mail domains, in lower case. If empty, the domains of the queues' addresses
     /// are used.
-    package internal(set) var mailDomains: [String] = []
+    package internal(set) var emailDomains: [String] = []
     /// The addresses of web forms and mailing groups that send mail on behalf of customers, in
     /// lower case.
-    package internal(set) var mailForms: [String] = []
+    package internal(set) var emailForms: [String] = []
     /// How many years a closed case is kept before it is erased. 0 keeps cases forever.
     package internal(set) var eraseAfterYears: UInt32 = 0
     /// The maximum number of visitors' new cases from one network address, in 10 minutes, per node.

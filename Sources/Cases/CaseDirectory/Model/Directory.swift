@@ -1,15 +1,17 @@
 import CaseModel
 import Primitives
 
-extension DirectoryEntry {
+extension UserRecord {
     /// The effective case limit: `caseMaximum`, or the default if that is not set.
-    package var maximum: UInt32 { caseMaximum == 0 ? SystemLimits.caseMaximumDefault : caseMaximum }
+    package var effectiveCaseLimit: UInt32 {
+        caseLimit == 0 ? SystemLimits.caseLimitDefault : caseLimit
+    }
     /// True for the role admin, and for staff who have the admin permission.
     package var isAdmin: Bool { hasAdminPermission || role == .admin }
 }
 
 extension Role {
-    /// True if a principal with this role may own cases.
+    /// True if a user with this role may own cases.
     package var mayOwn: Bool { self == .agent || self == .supervisor || self == .aiAgent }
     /// True for the people who are explicitly assigned to teams.
     package var hasTeams: Bool { self == .agent || self == .supervisor || self == .reviewer }

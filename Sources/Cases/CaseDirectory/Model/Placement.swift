@@ -39,7 +39,7 @@ package enum Placement {
         let eligible = state.nodesForReplicas
         guard !eligible.isEmpty else { return [] }
         var targets = state.shardMap.map { succeeded($0.target, state) }
-        var loads = Loads(eligible, targets)
+        var loads = ReplicaCounts(eligible, targets)
         let isGrown = eligible.count >= SystemLimits.replicasTarget
         for (position, placement) in state.shardMap.enumerated() where isGrown {
             guard targets[position].count < SystemLimits.replicasTarget,
@@ -106,7 +106,7 @@ package enum Placement {
 }
 
 /// The planned number of replicas per node.
-private struct Loads {
+private struct ReplicaCounts {
     private let nodes: [NodeID]
     private var counts: [Int]
 

@@ -5,7 +5,7 @@ import Primitives
 /// The SLA, business hours and automatic emails of the company or of a queue.
 package struct QueueRules: Hashable, Sendable {
     /// The rules that a shard follows.
-    package internal(set) var service = QueueService(hours: OpeningHours(zone: "Etc/UTC"))
+    package internal(set) var service = QueueService(hours: OpeningHours(timeZone: "Etc/UTC"))
     /// Whether an email that opens a case is acknowledged.
     package internal(set) var acknowledges = false
     /// The acknowledgement's text, with placeholders. Empty for the standard one.
@@ -44,16 +44,16 @@ package struct QueueRules: Hashable, Sendable {
             items.isEmpty ? "none" : items.joined(separator: ", ")
         }
         switch rule {
-        case .sla: return list(service.levels.map(\.text))
-        case .slaAlert: return service.callsForHelp ? "on" : "off"
-        case .hours: return service.hours.week.isEmpty ? "always" : service.hours.text
+        case .slaTargets: return list(service.levels.map(\.text))
+        case .alertWhenOverdue: return service.alertWhenOverdue ? "on" : "off"
+        case .businessHours: return service.hours.week.isEmpty ? "always" : service.hours.text
         case .holidays: return list(service.hours.holidayTexts)
-        case .zone: return service.hours.zone
-        case .acknowledge: return acknowledges ? "on" : "off"
+        case .timeZone: return service.hours.timeZone
+        case .sendAcknowledgement: return acknowledges ? "on" : "off"
         case .acknowledgementText: return acknowledgement
         case .remindAfter: return service.noReply.remindsAfter?.description ?? "never"
         case .reminderText: return service.noReply.reminder
-        case .silenceAfter: return service.noReply.endsAfter.description
+        case .noReplyTimeout: return service.noReply.endsAfter.description
         }
     }
 
@@ -62,9 +62,9 @@ package struct QueueRules: Hashable, Sendable {
     mutating func set(_ rule: QueueRule, to text: String) throws(SystemRefusal) {
         let (field, isNone) = ("queue.\(rule.field)", text == "none")
         switch rule {
-        case .sla: service.levels = try Self.levels(isNone ? [] : Self.items(text))
-        case .slaAlert: service.callsForHelp = try Self.flag(text, field)
-        case .hours:
+        case .slaTargets: service.levels = try Self.levels(isNone ? [] : Self.items(text))
+        case .alertWhenOverdue: service.alertWhenOverdue = try Self.flag(text, field)
+        case .businessHours:
             let given = try Self.short(text, RequestLimits.lineBytesMax, field)
             let week = isNone || text == "always" ? "" : given
             let parsed = try OpeningHours(week, holidays: [], zone: "", .utc, now: .zero)
@@ -77,14 +77,14 @@ package struct QueueRules: Hashable, Sendable {
             }
             let parsed = try OpeningHours("", holidays: days, zone: "", .utc, now: .zero)
             service.hours.holidays = parsed.holidays
-        case .zone:
-            guard let name = ClusterSettings.zoneName(text) else {
+        case .timeZone:
+            guard let name = ClusterSettings.timeZoneName(text) else {
                 let reason = "takes a name of the zone database, as Europe/Stockholm"
                 throw .invalid(field: field, reason: reason)
             }
-            service.hours.zone = name
+            service.hours.timeZone = name
             service.hours.offsets = []
-        case .acknowledge: acknowledges = try Self.flag(text, field)
+        case .sendAcknowledgement: acknowledges = try Self.flag(text, field)
         case .acknowledgementText:
             acknowledgement = try Self.short(text, RequestLimits.valueBytesMax, field)
         case .remindAfter:
@@ -94,27 +94,27 @@ package struct QueueRules: Hashable, Sendable {
             }
         case .reminderText:
             service.noReply.reminder = try Self.short(text, RequestLimits.lineBytesMax, field)
-        case .silenceAfter: service.noReply.endsAfter = try Self.time(text, field)
+        case .noReplyTimeout: service.noReply.endsAfter = try Self.time(text, field)
         }
     }
 
     fileprivate mutating func take(_ rule: QueueRule, from other: QueueRules) {
         let theirs = other.service
         switch rule {
-        case .sla: service.levels = theirs.levels
-        case .slaAlert: service.callsForHelp = theirs.callsForHelp
-        case .hours:
+        case .slaTargets: service.levels = theirs.levels
+        case .alertWhenOverdue: service.alertWhenOverdue = theirs.alertWhenOverdue
+        case .businessHours:
             service.hours.text = theirs.hours.text
             service.hours.week = theirs.hours.week
         case .holidays: service.hours.holidays = theirs.hours.holidays
-        case .zone:
-            service.hours.zone = theirs.hours.zone
+        case .timeZone:
+            service.hours.timeZone = theirs.hours.timeZone
             service.hours.offsets = theirs.hours.offsets
-        case .acknowledge: acknowledges = other.acknowledges
+        case .sendAcknowledgement: acknowledges = other.acknowledges
         case .acknowledgementText: acknowledgement = other.acknowledgement
         case .remindAfter: service.noReply.remindsAfter = theirs.noReply.remindsAfter
         case .reminderText: service.noReply.reminder = theirs.noReply.reminder
-        case .silenceAfter: service.noReply.endsAfter = theirs.noReply.endsAfter
+        case .noReplyTimeout: service.noReply.endsAfter = theirs.noReply.endsAfter
         }
     }
 
@@ -186,7 +186,7 @@ package struct RuleOverrides: Hashable, Sendable {
             try values.set(rule, to: pair.value)
             rules.append(rule)
         }
-        if rules.contains(.zone) {
+        if rules.contains(.timeZone) {
             values.setOffsets(pairs.last { $0.name == QueueRules.offsetsName }?.value ?? "")
         }
     }
@@ -200,7 +200,7 @@ package struct RuleOverrides: Hashable, Sendable {
 extension RuleOverrides: ProtoWrapper {
     package var rawValue: SettingValues {
         let pairs = rules.map { NamedValue($0.rawValue, values.text(of: $0)) }
-        return SettingValues(values: rules.contains(.zone) ? pairs + [values.offsets] : pairs)
+        return SettingValues(values: rules.contains(.timeZone) ? pairs + [values.offsets] : pairs)
     }
 
     /// Returns nil if a value is invalid.

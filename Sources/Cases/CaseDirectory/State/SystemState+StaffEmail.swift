@@ -6,19 +6,19 @@ import Primitives
 // sent to one of the help desk's addresses would become a case.
 extension SystemState {
     /// Returns the staff member who has this address, ignoring the case of ASCII letters.
-    package func staff(withEmail address: String) -> DirectoryEntry? {
+    package func staff(withEmail address: String) -> UserRecord? {
         ContactURI.mail(address).flatMap(ContactURI.address(in:))
-            .flatMap { staffByEmail[TextKey($0)] }.flatMap(principal)
+            .flatMap { staffByEmail[TextKey($0)] }.flatMap(user)
     }
 
     /// The number of staff who have an email address.
     package var staffEmailCount: Int { staffByEmail.count }
 
     /// The reason why no sign-in link can be emailed to anybody, or nil if they can.
-    package var linkObstacle: EmailObstacle? {
-        let hasServer = !settings.mailRelay.isEmpty || mailboxTable.count > 0
+    package var linkNotSentReason: NotSentReason? {
+        let hasServer = !settings.emailRelay.isEmpty || mailboxTable.count > 0
         guard hasServer, mailSender(for: settings.defaultQueue) != nil else { return .noMailbox }
-        guard !settings.deskAddress.isEmpty else { return .noDeskAddress }
+        guard !settings.publicURL.isEmpty else { return .noPublicURL }
         // A restored cluster sends nothing until an admin opens it.
         return isClosed ? .sendingFailed : nil
     }
@@ -29,8 +29,8 @@ extension SystemState {
         guard let uri = ContactURI.mail(address) else { return nil }
         if let queue = queueID(serving: uri) { return "queue \(queue)" }
         let spellings = [uri, ContactURI.withoutTag(uri) ?? uri]
-        return mailboxTable.first { ContactURI.mail($0.address).map(spellings.contains) == true }
-            .map { "mailbox \($0.address)" }
+        return mailboxTable.first { ContactURI.mail($0.email).map(spellings.contains) == true }
+            .map { "mailbox \($0.email)" }
     }
 
     /// Refuses a normalized recipient that would receive a staff member's email, also by a plus
@@ -40,7 +40,7 @@ extension SystemState {
             guard let uri = ContactURI.mail(email.text), let id = staffByEmail[email],
                 uri == recipient || ContactURI.withoutTag(uri) == recipient
             else { continue }
-            throw .inUse(field: field, id: email.text, by: "principal \(id)")
+            throw .inUse(field: field, id: email.text, by: "user \(id)")
         }
     }
 }

@@ -18,7 +18,7 @@ package struct SystemState: Sendable, Equatable {
     package internal(set) var settings = ClusterSettings()
     package internal(set) var shardMap: [ShardPlacement] = []
     /// The most recent nightly runs, oldest first. Holds at most `SystemLimits.nightsKept`.
-    package internal(set) var nights: [NightRecord] = []
+    package internal(set) var archiveRuns: [NightRecord] = []
     package internal(set) var backup: BackupRecord?
     package internal(set) var verification = Verification()
     /// Nil if the cluster was never restored.
@@ -29,30 +29,30 @@ package struct SystemState: Sendable, Equatable {
     var presenceTable = Table<TextKey, PresenceRecord>()
     var markTable = Table<TextKey, NotificationMark>()
     var tokenTable = Table<TextKey, AccessToken>()
-    var noticeTable = Table<TextKey, OwnerNotice>()
+    var noticeTable = Table<TextKey, AssigneeNotice>()
     var endedSessionTable = Table<TextKey, EndedSessions>()
     /// Nil before the first rotation.
     var rotatedKey: TokenKey?
-    var results = ResultMemory()
-    /// The ids of removed principals.
-    var formerNames = Table<TextKey, PrincipalID>()
+    var results = IdempotencyCache()
+    /// The ids of removed users.
+    var formerNames = Table<TextKey, UserID>()
 
     // The following indexes are derived from the tables. Only `store` and `erase` update them.
     private var queueByRecipient = Table<TextKey, QueueID>()
-    private var principalByContact = Table<TextKey, PrincipalID>()
+    private var userByContact = Table<TextKey, UserID>()
     /// Maps a staff member's email address to their id.
-    private(set) var staffByEmail = Table<TextKey, PrincipalID>()
+    private(set) var staffByEmail = Table<TextKey, UserID>()
     /// Maps each phone of an agent or supervisor to their id.
-    private(set) var staffByPhone = Table<TextKey, PrincipalID>()
+    private(set) var staffByPhone = Table<TextKey, UserID>()
     /// Maps a secret's hexadecimal hash to its token id.
     private var tokenByHash = Table<TextKey, String>()
-    private var tokensByPrincipal = Table<TextKey, [String]>()
+    private var tokensByUser = Table<TextKey, [String]>()
     /// The sorted keys of each person's views. The shared ones are under the empty text.
     var viewsByPerson = Table<TextKey, [String]>()
     /// How many tokens are sessions.
     private(set) var sessionCount = 0
-    /// The number of principals per role, indexed by the role's raw value.
-    private var principalsByRole = [Int](repeating: 0, count: 16)
+    /// The number of users per role, indexed by the role's raw value.
+    private var usersByRole = [Int](repeating: 0, count: 16)
 
     /// The rows that the current command has written or deleted so far. Empty between commands.
     var mutations: [SystemMutation] = []
@@ -102,12 +102,12 @@ package struct SystemState: Sendable, Equatable {
         case .shard(let placement): storeShard(placement)
         case .settings(let settings): self.settings = settings
         case .queue(let queue): storeQueue(queue)
-        case .principal(let entry): storePrincipal(entry)
-        case .presence(let record): presenceTable[TextKey(record.principal.rawValue)] = record
-        case .notificationMark(let mark): markTable[TextKey(mark.principal.rawValue)] = mark
+        case .user(let entry): storeUser(entry)
+        case .presence(let record): presenceTable[TextKey(record.user.rawValue)] = record
+        case .notificationMark(let mark): markTable[TextKey(mark.user.rawValue)] = mark
         case .token(let token): storeToken(token)
         case .view(let view): setView(view, isPresent: true)
-        case .notice(let notice): noticeTable[TextKey(notice.principal.rawValue)] = notice
+        case .notice(let notice): noticeTable[TextKey(notice.user.rawValue)] = notice
         case .night(let night): storeNight(night)
         case .result(let result): results.insert(result)
         case .formerName(let id): formerNames[TextKey(id.rawValue)] = id
@@ -126,13 +126,13 @@ package struct SystemState: Sendable, Equatable {
     mutating func erase(_ record: SystemRecord) {
         switch record {
         case .queue(let queue): eraseQueue(queue)
-        case .principal(let entry): erasePrincipal(entry)
-        case .presence(let record): presenceTable[TextKey(record.principal.rawValue)] = nil
-        case .notificationMark(let mark): markTable[TextKey(mark.principal.rawValue)] = nil
+        case .user(let entry): eraseUser(entry)
+        case .presence(let record): presenceTable[TextKey(record.user.rawValue)] = nil
+        case .notificationMark(let mark): markTable[TextKey(mark.user.rawValue)] = nil
         case .token(let token): eraseToken(token)
         case .view(let view): setView(view, isPresent: false)
-        case .notice(let notice): noticeTable[TextKey(notice.principal.rawValue)] = nil
-        case .night(let night): nights.removeAll { $0.number == night.number }
+        case .notice(let notice): noticeTable[TextKey(notice.user.rawValue)] = nil
+        case .night(let night): archiveRuns.removeAll { $0.number == night.number }
         case .result(let result): results.remove(result.digest)
         case .formerName(let id): formerNames[TextKey(id.rawValue)] = nil
         case .backup: backup = nil
@@ -157,11 +157,11 @@ package struct SystemState: Sendable, Equatable {
     }
 
     private mutating func storeNight(_ night: NightRecord) {
-        let position = nights.firstIndex { $0.number >= night.number } ?? nights.count
-        if position < nights.count, nights[position].number == night.number {
-            nights[position] = night
+        let position = archiveRuns.firstIndex { $0.number >= night.number } ?? archiveRuns.count
+        if position < archiveRuns.count, archiveRuns[position].number == night.number {
+            archiveRuns[position] = night
         } else {
-            nights.insert(night, at: position)
+            archiveRuns.insert(night, at: position)
         }
     }
 
@@ -179,25 +179,25 @@ package struct SystemState: Sendable, Equatable {
         tables.queue[TextKey(queue.id.rawValue)] = nil
     }
 
-    private mutating func storePrincipal(_ entry: DirectoryEntry) {
+    private mutating func storeUser(_ entry: UserRecord) {
         let key = TextKey(entry.id.rawValue)
-        if let old = principalTable[key] { unindex(old) }
-        tables.principal[key] = entry
-        principalsByRole[Int(entry.role.rawValue)] += 1
-        for contact in entry.contacts { principalByContact[TextKey(contact)] = entry.id }
+        if let old = userTable[key] { unindex(old) }
+        tables.user[key] = entry
+        usersByRole[Int(entry.role.rawValue)] += 1
+        for contact in entry.contacts { userByContact[TextKey(contact)] = entry.id }
         for phone in entry.phones { staffByPhone[TextKey(phone)] = entry.id }
         if !entry.email.isEmpty { staffByEmail[TextKey(entry.email)] = entry.id }
     }
 
-    private mutating func erasePrincipal(_ entry: DirectoryEntry) {
+    private mutating func eraseUser(_ entry: UserRecord) {
         unindex(entry)
-        tables.principal[TextKey(entry.id.rawValue)] = nil
+        tables.user[TextKey(entry.id.rawValue)] = nil
     }
 
-    private mutating func unindex(_ entry: DirectoryEntry) {
-        principalsByRole[Int(entry.role.rawValue)] -= 1
-        assert(principalsByRole[Int(entry.role.rawValue)] >= 0)
-        for contact in entry.contacts { principalByContact[TextKey(contact)] = nil }
+    private mutating func unindex(_ entry: UserRecord) {
+        usersByRole[Int(entry.role.rawValue)] -= 1
+        assert(usersByRole[Int(entry.role.rawValue)] >= 0)
+        for contact in entry.contacts { userByContact[TextKey(contact)] = nil }
         staffByEmail[TextKey(entry.email)] = nil
         for phone in entry.phones { staffByPhone[TextKey(phone)] = nil }
     }
@@ -206,8 +206,8 @@ package struct SystemState: Sendable, Equatable {
         let key = TextKey(token.id)
         if tokenTable[key] == nil {
             if token.kind == .session { sessionCount += 1 }
-            let owner = TextKey(token.principal.rawValue)
-            tokensByPrincipal[owner] = ((tokensByPrincipal[owner] ?? []) + [token.id]).sortedOnce
+            let assignee = TextKey(token.user.rawValue)
+            tokensByUser[assignee] = ((tokensByUser[assignee] ?? []) + [token.id]).sortedOnce
         }
         tokenTable[key] = token
         tokenByHash[TextKey("\(token.secretHash)")] = token.id
@@ -215,9 +215,9 @@ package struct SystemState: Sendable, Equatable {
 
     private mutating func eraseToken(_ token: AccessToken) {
         if token.kind == .session { sessionCount -= 1 }
-        let owner = TextKey(token.principal.rawValue)
-        let rest = (tokensByPrincipal[owner] ?? []).filter { TextKey($0) != TextKey(token.id) }
-        tokensByPrincipal[owner] = rest.isEmpty ? nil : rest
+        let assignee = TextKey(token.user.rawValue)
+        let rest = (tokensByUser[assignee] ?? []).filter { TextKey($0) != TextKey(token.id) }
+        tokensByUser[assignee] = rest.isEmpty ? nil : rest
         tokenByHash[TextKey("\(token.secretHash)")] = nil
         tokenTable[TextKey(token.id)] = nil
     }
@@ -236,9 +236,9 @@ package struct SystemState: Sendable, Equatable {
             ?? ContactURI.withoutTag(recipient).flatMap(queueID(ofRecipient:))
     }
 
-    /// Returns the principal who has this normalized mail address or phone number.
-    func principalID(ofContact contact: String) -> PrincipalID? {
-        principalByContact[TextKey(contact)]
+    /// Returns the user who has this normalized mail address or phone number.
+    func userID(ofContact contact: String) -> UserID? {
+        userByContact[TextKey(contact)]
     }
 
     /// Returns the token whose secret has this hash.
@@ -246,12 +246,12 @@ package struct SystemState: Sendable, Equatable {
         tokenByHash[TextKey("\(hash)")].flatMap { tokenTable[TextKey($0)] }
     }
 
-    /// Returns a principal's tokens, including expired and revoked ones, sorted by id.
-    package func tokens(of principal: PrincipalID) -> [AccessToken] {
-        (tokensByPrincipal[TextKey(principal.rawValue)] ?? [])
+    /// Returns a user's tokens, including expired and revoked ones, sorted by id.
+    package func tokens(of user: UserID) -> [AccessToken] {
+        (tokensByUser[TextKey(user.rawValue)] ?? [])
             .compactMap { tokenTable[TextKey($0)] }
     }
 
-    /// Returns the number of principals with the role.
-    func principalCount(_ role: Role) -> Int { principalsByRole[Int(role.rawValue)] }
+    /// Returns the number of users with the role.
+    func userCount(_ role: Role) -> Int { usersByRole[Int(role.rawValue)] }
 }

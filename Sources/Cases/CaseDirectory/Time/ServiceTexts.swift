@@ -81,7 +81,7 @@ extension OpeningHours {
         }
         self.init(
             text: text,
-            zone: zone,
+            timeZone: zone,
             week: week.allSatisfy(\.isEmpty) ? [] : week.map { Day($0) },
             holidays: closed.sorted(),
             offsets: Self.offsets(rules, from: now)

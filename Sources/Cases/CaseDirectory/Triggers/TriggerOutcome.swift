@@ -3,7 +3,7 @@ import CaseModel
 import Primitives
 
 /// The values that a case's creator has chosen, and that no trigger changes.
-package struct ChosenValues: OptionSet, Sendable {
+package struct ExplicitValues: OptionSet, Sendable {
     package let rawValue: UInt8
     package init(rawValue: UInt8) { self.rawValue = rawValue }
 
@@ -33,7 +33,7 @@ extension NewCase {
     /// spam if a trigger says so, or its sender is blocked.
     package mutating func apply(
         _ triggers: [Trigger],
-        keeping chosen: ChosenValues,
+        keeping chosen: ExplicitValues,
         _ state: SystemState
     ) -> TriggerOutcome {
         var outcome = TriggerOutcome()
@@ -49,7 +49,7 @@ extension NewCase {
             addressedTo: queue.id,
             noAssistant: triggers.contains(where: \.noAIAgent)
         )
-        let queues = triggers.lazy.compactMap { state.queueFacts(QueueID($0.queue)) }
+        let queues = triggers.lazy.compactMap { state.queueRef(QueueID($0.queue)) }
         if !chosen.contains(.queue), let target = queues.first {
             queue = target
             alsoFor.removeAll { $0.team == target.team }
@@ -86,7 +86,7 @@ extension NewCase {
     /// True if the trigger names the case's phone number, which the customer may merely have typed.
     private func claimsNumber(in trigger: Trigger, _ state: SystemState) -> Bool {
         guard let number = ContactURI.phone(requester.phone) else { return false }
-        let own = state.principal(requester.principal)?.contacts ?? [requester.principal.rawValue]
+        let own = state.user(requester.identity)?.contacts ?? [requester.identity.rawValue]
         return !own.contains(number)
             && trigger.from.contains { ContactURI.normalized($0) == number }
     }

@@ -79,7 +79,7 @@ package struct TriggerSet: Sendable {
 
     /// Returns the triggers whose conditions hold, in order, without looking at `companies`. Pass
     /// the result through `matching(company:)`.
-    package func candidates(for facts: TriggerFacts) -> [Trigger] {
+    package func candidates(for facts: TriggerInput) -> [Trigger] {
         var met = [Conditions](repeating: [], count: triggers.count)
         for party in facts.from {
             for index in senders[party] ?? [] { met[index].insert(.from) }

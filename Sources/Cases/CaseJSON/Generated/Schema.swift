@@ -4,39 +4,39 @@
 let schemaTable = ###"""
 enum CaseStatus 1 new 2 escalated 3 assigned 4 open 5 parked 6 pending 7 resolved 8 closed 9 archived 10 deleted
 enum Role 1 requester 2 agent 3 supervisor 4 reviewer 5 ai_agent 6 admin 7 system 8 intake 9 integration
-enum ListOrder 1 created_descending 2 created 3 queue 4 changed_descending 5 due 6 live_first 7 work
+enum ListOrder 1 newest 2 oldest 3 queue 4 updated 5 due 6 active_first 7 work
 enum Priority 1 low 2 normal 3 high 4 urgent
 enum SLAMetric 1 first_response 2 next_response 3 resolution
 enum WorkStage 1 unassigned 2 to_answer 3 offered 4 to_follow_up 5 pending 6 parked 7 done
-enum Channel 1 email 2 chat 3 call 4 api 5 web_form
+enum CaseChannel 1 email 2 chat 3 phone 4 api 5 web_form
 enum LinkKind 1 follow_up_of 2 related_to 3 followed_up_by 4 merged_into 5 merged_from
 enum SpamReason 1 trigger 2 blocked_sender 3 marked 4 suspended 5 honeypot
-enum HandOverReason 1 asked_for_person 2 urgent 3 legal 4 no_match 6 tried_twice 7 email_reply 8 silence 9 rejected 11 unavailable 12 taken_over 13 other 15 late 17 left
-enum SenderKind 1 other 2 customer 3 participant 4 machine
-enum HoldReason 1 cancelled 2 new_message 3 new_owner 4 other_reply 5 new_recipient 6 case_ended 7 merged 8 author_removed 9 refused 10 mailbox_unread 11 restored
-enum ReplyState 1 sent 2 seen 3 emailed 4 no_address
+enum HandOverReason 1 asked_for_person 2 urgent 3 legal 4 no_match 6 tried_twice 7 email_reply 8 no_reply 9 rejected 11 unavailable 12 taken_over 13 other 15 timeout 17 left
+enum SenderKind 1 other 2 customer 3 participant 4 automated
+enum HoldReason 1 cancelled 2 new_message 3 new_assignee 4 other_reply 5 new_recipient 6 case_ended 7 merged 8 author_removed 9 refused 10 mailbox_unread 11 restored
+enum ReplyState 1 sent 2 seen 3 emailed 4 no_email
 enum ChatHint 1 typing 2 left 3 back 4 seen
 enum CallState 1 ringing 2 answered 3 ended 4 missed
-enum Scoring 1 pieces 2 mixed
-enum HelpReason 1 answer_late 2 solution_late 3 urgent
-enum EntryKind 1 created 2 comment 3 note 4 status 5 assignment 6 field 7 interaction 8 survey 9 erased 10 delivery 15 draft 16 review 145 redaction 150 scheduled_reply
+enum Scoring 1 lexical 2 hybrid
+enum AlertReason 1 response_overdue 2 resolution_overdue 3 urgent
+enum EntryKind 1 created 2 reply 3 note 4 status 5 assignment 6 field 7 interaction 8 rating 9 erased 10 delivery 15 draft 16 review 145 redaction 150 scheduled_reply
 enum AuthorType 1 customer 2 third_party 3 agent 4 ai_agent 5 integration 6 system
 enum RestoreStage 1 closed 2 opening 3 read_only
 enum ProblemKind 1 mailbox 2 relay 3 backup 4 disk 5 certificate 6 node_down 7 queue_without_agents 8 search_index 9 embeddings 10 language_model 11 webhook 15 damaged_data 17 suspended_cases 50 webhook_set_aside
 enum Presence 1 available 2 away 3 offline
 enum FieldKind 1 text 2 number 3 choice 4 date
-enum Obstacle 1 nobody 2 skills 3 absent 4 full 5 offers 6 declined 7 kept_for_chat 8 unaccepted 9 chats_only
-enum EmailObstacle 1 no_address 2 no_mailbox 3 no_desk_address 4 sending_failed
+enum UnassignedReason 1 no_agents 2 skills 3 unavailable 4 full 5 offers 6 declined 7 kept_for_chat 8 unaccepted 9 chats_only
+enum NotSentReason 1 no_email 2 no_mailbox 3 no_public_url 4 sending_failed
 enum TokenKind 1 access 2 node 3 sign_in 4 session
 enum WebhookFormat 1 json 2 text 3 teams
 enum ReportInterval 1 hour 2 day 3 week 4 month
-enum FigurePart 1 queue 2 team 3 agent 4 channel 5 tag
+enum Dimension 1 queue 2 team 3 agent 4 channel 5 tag
 enum ReportCount 1 created 2 resolved 3 closed 4 reopened 5 resolved_by_ai 6 first_contact 7 first_responses 8 no_reply_needed 9 sla_targets 10 sla_met 11 sla_missed 12 ratings 13 satisfied 14 dissatisfied 15 replies 16 missed_calls 17 reviews 18 unassigned 19 open 20 pending 21 backlog
 enum ReportTarget 1 first_response 2 next_response 3 resolution
 enum BulkOutcome 1 done 2 refused 3 failed 4 unknown
 enum ErrorCode 3 invalid_argument 5 not_found 6 already_exists 7 permission_denied 8 resource_exhausted 9 failed_precondition 10 aborted 14 unavailable 16 unauthenticated
 enum AssistedKind 1 answered 2 resolved 3 handed_over 4 inserted 5 handled 6 working 7 ended 8 acknowledged
-enum SubmitOutcome 1 created 2 commented 3 attached 4 follow_up 5 refused 6 ignored
+enum SubmitOutcome 1 created 2 replied 3 attached 4 follow_up 5 rejected 6 ignored
 enum grpc.health.v1.HealthCheckResponse.ServingStatus 1 serving 2 not_serving 3 service_unknown
 message NamedValue
 message Requester
@@ -47,8 +47,8 @@ message Escalation
 message ArticleReference
 message ArticleUse
 message EscalationTarget
-message ExternalWait
-message Survey
+message ThirdPartyWait
+message SatisfactionRating
 message Sender
 message Review
 message Case
@@ -56,14 +56,14 @@ message Mention
 message ScheduledReply
 message LiveChat
 message PhoneCall
-message HelpCall
+message SupervisorAlert
 message Draft
 message LastMessage
 message Delivery
 message Attachment
 message Author
 message Entry
-message ChatLine
+message ChatMessage
 message Receipt
 message ErrorDetail
 message BackupTarget
@@ -85,23 +85,23 @@ message PutViewRequest
 message RemoveViewRequest
 message ListViewsResponse
 message CountedView
-message Principal
+message User
 message MeRequest
-message PutPrincipalRequest
-message HereRequest
-message HereResponse
+message PutUserRequest
+message HeartbeatRequest
+message HeartbeatResponse
 message SetPresenceRequest
-message ChangesRequest
-message ChangesResponse
-message DirectoryChange
+message ListAuditLogRequest
+message ListAuditLogResponse
+message AuditEvent
 message FieldChange
-message VerifyChangesRequest
-message VerifyChangesResponse
+message VerifyAuditLogRequest
+message VerifyAuditLogResponse
 message RestoreRequest
 message NameRequest
 message DirectoryReceipt
 message ListDirectoryRequest
-message ListPrincipalsResponse
+message ListUsersResponse
 message Team
 message PutTeamRequest
 message ListTeamsResponse
@@ -121,10 +121,10 @@ message PutBlockedSenderRequest
 message ListBlockedSendersResponse
 message NewSigningKeyRequest
 message NewSigningKeyResponse
-message BoardRequest
-message BoardResponse
-message BoardAgent
-message BoardLine
+message GetDashboardRequest
+message Dashboard
+message AgentLoad
+message QueueBacklog
 message PutQueueRequest
 message ListQueuesResponse
 message IssueTokenRequest
@@ -142,7 +142,7 @@ message SetPreferencesRequest
 message Mailbox
 message InboxCounts
 message ImportMailboxRequest
-message MailProvider
+message EmailProvider
 message ListMailboxesResponse
 message ListProvidersResponse
 message PutMailboxRequest
@@ -164,11 +164,11 @@ message CustomerNote
 message CustomerMerge
 message GetCustomerRequest
 message CustomerResponse
-message FindCustomersRequest
-message FindCustomersResponse
+message SearchCustomersRequest
+message SearchCustomersResponse
 message ListCustomersRequest
 message ListCustomersResponse
-message ChangeCustomerRequest
+message UpdateCustomerRequest
 message MergeCustomersRequest
 message UndoCustomerMergeRequest
 message CustomerReceipt
@@ -197,7 +197,7 @@ message ResendEventResponse
 message SkipEventRequest
 message ReportRequest
 message CaseReport
-message Figures
+message Metrics
 message Durations
 message ReportCasesRequest
 message ReportCasesResponse
@@ -211,9 +211,9 @@ message CreateRequest
 message ExecuteRequest
 message EmptyAction
 message ReplyAction
-message ScheduleAction
-message SendScheduledAction
-message CancelScheduledAction
+message SendLaterAction
+message SendNowAction
+message CancelSendAction
 message RedactAction
 message PreviewRedactionRequest
 message RedactionPreview
@@ -221,7 +221,7 @@ message RedactionExcerpt
 message SplitAction
 message MergeAction
 message UndoMergeAction
-message TakeAction
+message AssignToMeAction
 message TextAction
 message CloseAction
 message NoReplyNeededAction
@@ -233,7 +233,7 @@ message AgentAction
 message QueueAction
 message EscalateAction
 message ParkAction
-message SolutionAction
+message ResolveAction
 message UpdateAction
 message BulkRequest
 message BulkCase
@@ -252,33 +252,33 @@ message ReadMentionResponse
 message ListRequest
 message CountRequest
 message CountResponse
-message MailsRequest
-message MailsResponse
-message RetryMailsRequest
-message RetryMailsResponse
+message ListOutboxRequest
+message ListOutboxResponse
+message RetryOutboxRequest
+message RetryOutboxResponse
 message PreviewEmailRequest
 message EmailPreview
-message LookersResponse
+message Viewers
 message ListResponse
-message ListReach
-message HistoryRequest
-message HistoryResponse
-message VerifyRequest
-message VerifyResponse
-message GetRawRequest
-message GetRawResponse
+message SearchProgress
+message ListEntriesRequest
+message ListEntriesResponse
+message VerifyCaseAuditLogRequest
+message VerifyCaseAuditLogResponse
+message GetOriginalEmailRequest
+message GetOriginalEmailResponse
 message WatchRequest
 message WatchEvent
-message WatchPlace
+message PreviousState
 message DeskRequest
 message DeskResponse
 message WritingAids
 message QueueCount
 message ForwardAction
-message UploadRequest
-message UploadResponse
-message GetFileRequest
-message GetFileResponse
+message UploadAttachmentRequest
+message UploadAttachmentResponse
+message GetAttachmentRequest
+message GetAttachmentResponse
 message WelcomeRequest
 message WelcomeResponse
 message SetUpRequest
@@ -318,9 +318,9 @@ message StatusRequest
 message NodeStatus
 message GroupStatus
 message StatusResponse
-message ClockStep
-message JudgeClockRequest
-message JudgeClockResponse
+message ClockJump
+message ConfirmClockRequest
+message ConfirmClockResponse
 message GetSettingsRequest
 message Setting
 message GetSettingsResponse
@@ -337,9 +337,9 @@ message DrainNodeResponse
 message DecommissionRequest
 message ReadmitRequest
 message DecommissionResponse
-message NightsRequest
-message Night
-message NightsResponse
+message ListArchiveRunsRequest
+message ArchiveRun
+message ListArchiveRunsResponse
 message LoadRequest
 message GroupLoad
 message MemberLag
@@ -353,9 +353,9 @@ message PublicArticles
 message PublicArticle
 message SubmitRequest
 message SubmitResponse
-message RefusedRequest
-message RefusedMail
-message RefusedResponse
+message ListRejectedRequest
+message RejectedEmail
+message ListRejectedResponse
 message SamplesRequest
 message ListSamplesRequest
 message SamplesResponse
@@ -369,38 +369,38 @@ message PutArticleRequest
 message AddQuestionRequest
 message ArticleReceipt
 message DescribeWidgetRequest
-message WidgetFacts
+message WidgetInfo
 message WidgetButtonsRequest
 message WidgetButtons
 message WidgetButton
-message BeginRequest
+message StartRequest
 message ResumeChatRequest
 message EndChatRequest
 message EndChatResponse
 message UploadPermit
-message SendLineRequest
+message SendMessageRequest
 message VisitorReceipt
 message grpc.health.v1.HealthCheckRequest
 message grpc.health.v1.HealthCheckResponse
 field NamedValue 1 name string required
 field NamedValue 2 value string nullable
-field Requester 1 principal string nullable
+field Requester 1 identity string nullable
 field Requester 2 name string nullable
-field Requester 3 address string nullable
+field Requester 3 email string nullable
 field Requester 4 phone string nullable
 field Visitor 1 widget string required
 field Visitor 2 signed_as string nullable
 field Spam 1 reason SpamReason required
 field Spam 2 source string nullable
 field CaseLink 1 kind LinkKind required
-field CaseLink 2 case_id case required
+field CaseLink 2 id case required
 field CaseLink 3 entry uint64 nullable read-only
 field CaseLink 330 number uint64 nullable read-only
-field Escalation 1 by string required
+field Escalation 1 author string required
 field Escalation 2 reason string required
 field Escalation 3 target EscalationTarget
 field Escalation 190 cause HandOverReason optional nullable
-field ArticleReference 1 id string required
+field ArticleReference 1 slug string required
 field ArticleReference 2 title string nullable read-only
 field ArticleReference 3 version uint64 nullable
 field ArticleUse 1 article ArticleReference optional nullable
@@ -410,14 +410,14 @@ field ArticleUse 5 scoring Scoring optional nullable
 field EscalationTarget 1 queue string optional nullable oneof=target
 field EscalationTarget 2 team string optional nullable oneof=target
 field EscalationTarget 3 supervisor bool optional oneof=target
-field ExternalWait 1 party string required
-field ExternalWait 2 reason string nullable
-field Survey 1 rating uint32 required
-field Survey 2 text string nullable
-field Sender 1 address string required
+field ThirdPartyWait 1 party string required
+field ThirdPartyWait 2 reason string nullable
+field SatisfactionRating 1 rating uint32 required
+field SatisfactionRating 2 text string nullable
+field Sender 1 email string required
 field Sender 2 kind SenderKind required
-field Review 1 mark uint32 required
-field Review 2 remarks string nullable
+field Review 1 rating uint32 required
+field Review 2 comment string nullable
 field Case 1 id case
 field Case 330 number uint64
 field Case 420 url string nullable
@@ -425,11 +425,11 @@ field Case 2 version uint64
 field Case 3 status CaseStatus required
 field Case 4 title string required
 field Case 5 requester Requester
-field Case 6 channel Channel required
+field Case 6 channel CaseChannel required
 field Case 7 channel_info map
 field Case 8 created_at time
 field Case 9 updated_at time
-field Case 10 owner string nullable
+field Case 10 assignee string nullable
 field Case 11 queue string nullable
 field Case 12 team string nullable
 field Case 13 priority Priority required
@@ -438,33 +438,33 @@ field Case 15 fields map
 field Case 16 links CaseLink list
 field Case 17 escalation Escalation optional nullable
 field Case 18 parked_reason string nullable
-field Case 19 external_wait ExternalWait optional nullable
-field Case 34 waits_for_customer bool
+field Case 19 third_party_wait ThirdPartyWait optional nullable
+field Case 34 waiting_on_customer bool
 field Case 20 resolved_at time nullable
-field Case 21 due_at time nullable
+field Case 21 next_timer_at time nullable
 field Case 22 closed_at time nullable
 field Case 23 archived_at time nullable
 field Case 24 reopen_count uint32
-field Case 25 survey Survey optional nullable
+field Case 25 satisfaction_rating SatisfactionRating optional nullable
 field Case 26 entry_count uint64
 field Case 27 first_response_at time nullable
 field Case 28 deliveries Delivery list
 field Case 29 last_message LastMessage optional nullable
 field Case 30 actions string list
-field Case 31 answers_to string nullable
-field Case 45 no_way bool
-field Case 46 unread bool
-field Case 44 copies string list
-field Case 32 answer_due time nullable
-field Case 33 solution_due time nullable
+field Case 31 reply_to string nullable
+field Case 45 unreachable bool
+field Case 46 has_unread_feedback bool
+field Case 44 cc string list
+field Case 32 response_due_at time nullable
+field Case 33 resolution_due_at time nullable
 field Case 40 queued_at time nullable
-field Case 54 help_calls HelpCall list
+field Case 54 alerts SupervisorAlert list
 field Case 41 draft Draft optional nullable
-field Case 50 no_answer bool
+field Case 50 reply_timed_out bool
 field Case 310 is_rejected bool
 field Case 55 senders Sender list
 field Case 56 review Review optional nullable
-field Case 71 owner_name string nullable
+field Case 71 assignee_name string nullable
 field Case 80 is_sample bool
 field Case 81 spam Spam optional nullable
 field Case 90 visitor Visitor optional nullable
@@ -478,9 +478,9 @@ field Case 340 is_unverified bool
 field Case 240 mentions Mention list
 field Case 440 external_id string nullable
 field Mention 1 name string required
-field Mention 2 by string required
+field Mention 2 author string required
 field Mention 3 entry uint64
-field Mention 4 at time
+field Mention 4 created_at time
 field ScheduledReply 1 entry uint64
 field ScheduledReply 2 author string required
 field ScheduledReply 3 send_at time
@@ -493,7 +493,7 @@ field LiveChat 1 widget string required
 field LiveChat 2 is_live bool
 field LiveChat 3 seen_through uint64
 field LiveChat 4 has_left bool
-field LiveChat 340 has_address bool
+field LiveChat 340 has_email bool
 field PhoneCall 1 id string required
 field PhoneCall 2 is_outbound bool
 field PhoneCall 3 state CallState nullable
@@ -503,26 +503,26 @@ field PhoneCall 6 ended_at time nullable
 field PhoneCall 7 agent string nullable
 field PhoneCall 8 answering_number string nullable
 field PhoneCall 9 has_voicemail bool
-field HelpCall 1 reason HelpReason required
-field HelpCall 2 since time
+field SupervisorAlert 1 reason AlertReason required
+field SupervisorAlert 2 since time
 field Draft 1 text string required
-field Draft 2 by string required
-field Draft 3 at time
+field Draft 2 author string required
+field Draft 3 created_at time
 field LastMessage 1 text string required
 field LastMessage 2 from string nullable
-field LastMessage 3 customers bool
-field LastMessage 4 at time
+field LastMessage 3 from_customer bool
+field LastMessage 4 created_at time
 field LastMessage 5 from_name string nullable
 field Delivery 1 entry uint64
-field Delivery 2 tries uint32
+field Delivery 2 attempts uint32
 field Delivery 3 next_at time nullable
-field Delivery 4 problem string nullable
+field Delivery 4 error string nullable
 field Delivery 5 case_id case
 field Delivery 6 since time
-field Delivery 7 copy uint32
+field Delivery 7 recipient uint32
 field Attachment 1 file_name string required
-field Attachment 2 media_type string required
-field Attachment 3 byte_count uint64
+field Attachment 2 content_type string required
+field Attachment 3 size uint64
 field Attachment 4 sha256 hex nullable
 field Attachment 145 is_redacted bool
 field Attachment 420 url string nullable
@@ -534,10 +534,10 @@ field Author 5 by_link bool
 field Entry 1 number uint64
 field Entry 2 version uint64
 field Entry 3 kind EntryKind required
-field Entry 4 at time
+field Entry 4 created_at time
 field Entry 420 author Author
 field Entry 7 action string nullable
-field Entry 8 staff_only bool
+field Entry 8 internal bool
 field Entry 9 text string required
 field Entry 205 plain_text string optional nullable
 field Entry 10 field string nullable
@@ -546,7 +546,7 @@ field Entry 12 new_value string nullable
 field Entry 421 entry uint64 nullable
 field Entry 422 attachment uint32 nullable
 field Entry 13 attachments Attachment list
-field Entry 423 channel Channel nullable
+field Entry 423 channel CaseChannel nullable
 field Entry 424 message_id string nullable
 field Entry 425 to string list
 field Entry 426 cc string list
@@ -556,8 +556,8 @@ field Entry 429 is_reply bool optional nullable
 field Entry 430 mentioned string list
 field Entry 431 not_mentioned string list
 field Entry 14 interaction map
-field Entry 15 has_raw bool
-field Entry 26 chat ChatLine list
+field Entry 15 has_original_email bool
+field Entry 26 chat ChatMessage list
 field Entry 27 html string nullable
 field Entry 28 arrived_at time nullable
 field Entry 95 reply_state ReplyState nullable
@@ -569,15 +569,15 @@ field Entry 191 hand_over HandOverReason nullable
 field Entry 330 other_number uint64 nullable
 field Entry 440 via string nullable
 field Entry 441 via_name string nullable
-field ChatLine 1 at time nullable
-field ChatLine 2 name string required
-field ChatLine 3 role Role nullable
-field ChatLine 4 text string required
-field Receipt 1 case_id case
+field ChatMessage 1 created_at time nullable
+field ChatMessage 2 name string required
+field ChatMessage 3 role Role nullable
+field ChatMessage 4 text string required
+field Receipt 1 id case
 field Receipt 2 version uint64
 field Receipt 3 status CaseStatus required
-field Receipt 4 owner string nullable
-field Receipt 5 at time
+field Receipt 4 assignee string nullable
+field Receipt 5 created_at time
 field Receipt 6 idempotency_key string nullable
 field Receipt 240 not_mentioned string list
 field Receipt 7 blocked_sender string nullable
@@ -605,10 +605,10 @@ field BackupDrill 1 started_at time nullable
 field BackupDrill 2 finished_at time nullable
 field BackupDrill 3 shards uint32
 field BackupDrill 4 cases uint64
-field BackupDrill 5 problem string nullable
+field BackupDrill 5 error string nullable
 field BackupDrill 6 found_damage bool
 field BackupDrill 7 completed string nullable
-field BackupProblem 1 node uint64
+field BackupProblem 1 node_id uint64
 field BackupProblem 2 reason string required
 field BackupStatus 1 target BackupTarget optional nullable
 field BackupStatus 2 encrypted bool
@@ -625,14 +625,14 @@ field BackupStatus 12 verified_at time nullable
 field BackupStatus 13 gap_from time nullable
 field BackupStatus 14 gap_until time nullable
 field BackupStatus 15 damaged_before time nullable
-field BackupStatus 20 lost_files string list
+field BackupStatus 20 lost_attachments string list
 field BackupStatus 400 drill_running bool
 field OpenRequest 1 dry_run bool
 field OpenRequest 2 send_waiting bool
 field OpenResponse 1 stage RestoreStage nullable
 field OpenResponse 2 restored_to time nullable
-field OpenResponse 3 waiting_mails uint64
-field OpenResponse 4 new_mails uint64
+field OpenResponse 3 waiting_emails uint64
+field OpenResponse 4 new_emails uint64
 field OpenResponse 5 held_timers uint64
 field OpenResponse 6 mailboxes string list
 field Brand 1 color string nullable
@@ -641,7 +641,7 @@ field Brand 3 website string nullable
 field SetLogoRequest 1 idempotency_key string nullable
 field SetLogoRequest 2 content bytes
 field Logo 1 path string nullable
-field Logo 2 media_type string nullable
+field Logo 2 content_type string nullable
 field Logo 3 content bytes
 field Problem 1 kind ProblemKind optional nullable
 field Problem 2 subject string nullable
@@ -653,10 +653,10 @@ field SavedView 2 shared bool
 field SavedView 3 statuses CaseStatus list
 field SavedView 4 priority Priority optional nullable
 field SavedView 5 queue string nullable
-field SavedView 6 owner string nullable
+field SavedView 6 assignee string nullable
 field SavedView 7 tag string nullable
-field SavedView 8 channel Channel optional nullable
-field SavedView 9 words string nullable
+field SavedView 8 channel CaseChannel optional nullable
+field SavedView 9 query string nullable
 field SavedView 10 order ListOrder optional nullable
 field PutViewRequest 1 idempotency_key string nullable
 field PutViewRequest 2 view SavedView required
@@ -670,56 +670,56 @@ field ListViewsResponse 2 next_page_token string nullable
 field ListViewsResponse 3 directory_version uint64
 field CountedView 1 view SavedView
 field CountedView 2 count uint64 optional nullable
-field Principal 1 name string required
-field Principal 2 role Role required
-field Principal 3 display_name string nullable
-field Principal 4 teams string list
-field Principal 5 queues string list
-field Principal 6 addresses string list
-field Principal 7 phones string list
-field Principal 8 presence Presence nullable read-only
-field Principal 10 maximum uint32 nullable
-field Principal 11 skills string list
-field Principal 21 takes_cases bool read-only
-field Principal 22 switched_by string nullable read-only
-field Principal 23 switched_at time nullable read-only
-field Principal 50 admin bool
-field Principal 51 email string nullable
-field Principal 240 email_notifications bool
-field Principal 241 language string nullable
-field Principal 226 signature string nullable
-field PutPrincipalRequest 1 idempotency_key string nullable
-field PutPrincipalRequest 2 principal Principal required
-field PutPrincipalRequest 3 create_only bool
-field PutPrincipalRequest 4 directory_version uint64
-field PutPrincipalRequest 5 rename_from string nullable
-field HereRequest 1 case_id case nullable
+field User 1 name string required
+field User 2 role Role required
+field User 3 display_name string nullable
+field User 4 teams string list
+field User 5 queues string list
+field User 6 emails string list
+field User 7 phones string list
+field User 8 presence Presence nullable read-only
+field User 10 case_limit uint32 nullable
+field User 11 skills string list
+field User 21 available bool read-only
+field User 22 availability_set_by string nullable read-only
+field User 23 availability_set_at time nullable read-only
+field User 50 admin bool
+field User 51 email string nullable
+field User 240 email_notifications bool
+field User 241 language string nullable
+field User 226 signature string nullable
+field PutUserRequest 1 idempotency_key string nullable
+field PutUserRequest 2 user User required
+field PutUserRequest 3 create_only bool
+field PutUserRequest 4 directory_version uint64
+field PutUserRequest 5 rename_from string nullable
+field HeartbeatRequest 1 case_id case nullable
 field SetPresenceRequest 1 idempotency_key string nullable
 field SetPresenceRequest 2 name string nullable
 field SetPresenceRequest 3 presence Presence required
-field ChangesRequest 2 page_size uint32
-field ChangesRequest 3 page_token string nullable
-field ChangesResponse 1 changes DirectoryChange list
-field ChangesResponse 2 next_page_token string nullable
-field DirectoryChange 1 number uint64
-field DirectoryChange 2 at time
-field DirectoryChange 3 by string nullable
-field DirectoryChange 4 role Role nullable
-field DirectoryChange 5 origin string nullable
-field DirectoryChange 6 subject string required
-field DirectoryChange 7 name string nullable
-field DirectoryChange 8 fields FieldChange list
-field DirectoryChange 9 removed bool
-field DirectoryChange 75 added bool
-field DirectoryChange 76 display_name string nullable
-field DirectoryChange 77 token Token optional nullable
+field ListAuditLogRequest 2 page_size uint32
+field ListAuditLogRequest 3 page_token string nullable
+field ListAuditLogResponse 1 events AuditEvent list
+field ListAuditLogResponse 2 next_page_token string nullable
+field AuditEvent 1 number uint64
+field AuditEvent 2 created_at time
+field AuditEvent 3 author string nullable
+field AuditEvent 4 role Role nullable
+field AuditEvent 5 origin string nullable
+field AuditEvent 6 subject string required
+field AuditEvent 7 name string nullable
+field AuditEvent 8 fields FieldChange list
+field AuditEvent 9 removed bool
+field AuditEvent 75 added bool
+field AuditEvent 76 display_name string nullable
+field AuditEvent 77 token Token optional nullable
 field FieldChange 1 name string required
 field FieldChange 2 before string nullable
 field FieldChange 3 after string nullable
-field VerifyChangesResponse 1 count uint64
-field VerifyChangesResponse 2 head hex nullable
-field VerifyChangesResponse 3 broken uint64 nullable
-field VerifyChangesResponse 400 valid bool
+field VerifyAuditLogResponse 1 count uint64
+field VerifyAuditLogResponse 2 head hex nullable
+field VerifyAuditLogResponse 3 broken uint64 nullable
+field VerifyAuditLogResponse 400 valid bool
 field RestoreRequest 1 idempotency_key string nullable
 field RestoreRequest 2 subject string required
 field RestoreRequest 3 name string required
@@ -729,9 +729,9 @@ field DirectoryReceipt 1 directory_version uint64
 field ListDirectoryRequest 1 page_token string nullable
 field ListDirectoryRequest 2 page_size uint32
 field ListDirectoryRequest 3 name string nullable
-field ListPrincipalsResponse 1 principals Principal list
-field ListPrincipalsResponse 2 next_page_token string nullable
-field ListPrincipalsResponse 3 directory_version uint64
+field ListUsersResponse 1 users User list
+field ListUsersResponse 2 next_page_token string nullable
+field ListUsersResponse 3 directory_version uint64
 field Team 1 name string required
 field Team 2 display_name string nullable
 field PutTeamRequest 1 idempotency_key string nullable
@@ -747,24 +747,24 @@ field Queue 2 team string required
 field Queue 3 display_name string nullable
 field Queue 4 addresses string list
 field Queue 5 keep_open bool
-field Queue 6 acknowledges bool optional nullable
+field Queue 6 send_acknowledgement bool optional nullable
 field Queue 320 acknowledgement string nullable
 field Queue 7 signature string nullable
 field Queue 8 skills string list
-field Queue 9 offer_time string nullable
+field Queue 9 accept_timeout string nullable
 field Queue 10 ai_first bool
 field Queue 11 sla_targets SLATarget list
 field Queue 480 no_sla bool
-field Queue 12 hours string nullable
+field Queue 12 business_hours string nullable
 field Queue 13 holidays string list
-field Queue 14 zone string nullable
-field Queue 15 calls_for_help bool optional nullable
-field Queue 16 absent_time string nullable
-field Queue 20 ai_sends_unseen bool
+field Queue 14 time_zone string nullable
+field Queue 15 alert_when_overdue bool optional nullable
+field Queue 16 unassign_after string nullable
+field Queue 20 ai_auto_reply bool
 field Queue 21 remind_after string nullable
 field Queue 22 reminder string nullable
-field Queue 23 silence_after string nullable
-field Queue 26 helpers string list
+field Queue 23 no_reply_timeout string nullable
+field Queue 26 supervisors string list
 field Queue 170 ai_agent bool
 field Queue 310 chats_only bool
 field SLATarget 1 metric SLAMetric required
@@ -778,11 +778,11 @@ field SavedReply 5 priority Priority optional nullable
 field SavedReply 6 queue string nullable
 field SavedReply 7 status CaseStatus optional nullable
 field PutSavedReplyRequest 1 idempotency_key string nullable
-field PutSavedReplyRequest 2 reply SavedReply required
+field PutSavedReplyRequest 2 saved_reply SavedReply required
 field PutSavedReplyRequest 3 create_only bool
 field PutSavedReplyRequest 4 directory_version uint64
 field PutSavedReplyRequest 5 rename_from string nullable
-field ListSavedRepliesResponse 1 replies SavedReply list
+field ListSavedRepliesResponse 1 saved_replies SavedReply list
 field ListSavedRepliesResponse 2 next_page_token string nullable
 field ListSavedRepliesResponse 3 directory_version uint64
 field Widget 1 name string required
@@ -790,7 +790,7 @@ field Widget 2 queue string nullable
 field Widget 3 sites string list
 field Widget 5 greeting string nullable
 field Widget 6 privacy_link string nullable
-field Widget 7 key_made_at time nullable read-only
+field Widget 7 key_created_at time nullable read-only
 field PutWidgetRequest 1 idempotency_key string nullable
 field PutWidgetRequest 2 widget Widget required
 field PutWidgetRequest 3 create_only bool
@@ -825,17 +825,17 @@ field ListBlockedSendersResponse 2 next_page_token string nullable
 field ListBlockedSendersResponse 3 directory_version uint64
 field NewSigningKeyRequest 1 widget string required
 field NewSigningKeyResponse 1 key string nullable
-field BoardResponse 1 agents BoardAgent list
-field BoardResponse 2 lines BoardLine list
-field BoardAgent 1 name string required
-field BoardAgent 2 presence Presence nullable
-field BoardAgent 3 in_hand uint32
-field BoardAgent 4 maximum uint32
-field BoardLine 1 queue string required
-field BoardLine 2 team string nullable
-field BoardLine 3 waiting uint32
-field BoardLine 4 oldest_at time nullable
-field BoardLine 5 obstacle Obstacle nullable
+field Dashboard 1 agents AgentLoad list
+field Dashboard 2 queues QueueBacklog list
+field AgentLoad 1 name string required
+field AgentLoad 2 presence Presence nullable
+field AgentLoad 3 active_cases uint32
+field AgentLoad 4 case_limit uint32
+field QueueBacklog 1 queue string required
+field QueueBacklog 2 team string nullable
+field QueueBacklog 3 unassigned uint32
+field QueueBacklog 4 oldest_at time nullable
+field QueueBacklog 5 reason UnassignedReason nullable
 field PutQueueRequest 1 idempotency_key string nullable
 field PutQueueRequest 2 queue Queue required
 field PutQueueRequest 3 create_only bool
@@ -845,9 +845,9 @@ field ListQueuesResponse 1 queues Queue list
 field ListQueuesResponse 2 next_page_token string nullable
 field ListQueuesResponse 3 directory_version uint64
 field IssueTokenRequest 1 idempotency_key string nullable
-field IssueTokenRequest 2 principal string required
+field IssueTokenRequest 2 user string required
 field IssueTokenRequest 3 lifetime string nullable
-field IssueTokenRequest 4 signs_in_once bool
+field IssueTokenRequest 4 single_use bool
 field IssueTokenRequest 5 name string nullable
 field IssueTokenResponse 1 token_id string required
 field IssueTokenResponse 2 secret string nullable
@@ -856,7 +856,7 @@ field InviteRequest 1 name string required
 field InviteRequest 2 language string nullable
 field InviteRequest 3 without_email bool
 field InviteResponse 1 emailed bool
-field InviteResponse 2 obstacle EmailObstacle nullable
+field InviteResponse 2 not_sent_reason NotSentReason nullable
 field InviteResponse 3 secret string nullable
 field InviteResponse 4 link string nullable
 field InviteResponse 5 expires_at time
@@ -865,8 +865,8 @@ field SignInResponse 1 secret string nullable
 field SignInResponse 2 expires_at time nullable
 field SignOutRequest 1 idempotency_key string nullable
 field RotateTokenKeyRequest 1 idempotency_key string nullable
-field Token 1 token_id string required
-field Token 2 principal string required
+field Token 1 id string required
+field Token 2 user string required
 field Token 3 created_at time
 field Token 4 expires_at time nullable
 field Token 5 revoked bool
@@ -877,8 +877,8 @@ field ListTokensResponse 2 next_page_token string nullable
 field ListTokensResponse 3 directory_version uint64
 field SetupProgress 1 mailbox bool
 field SetupProgress 2 signature bool
-field SetupProgress 3 public_address bool
-field SetupProgress 4 hours bool
+field SetupProgress 3 public_url bool
+field SetupProgress 4 business_hours bool
 field SetupProgress 5 sla bool
 field SetupProgress 6 teammates bool
 field SetupProgress 7 backup bool
@@ -891,15 +891,15 @@ field SetPreferencesRequest 3 signature string optional nullable cleared-by-null
 field SetPreferencesRequest 4 language string optional nullable cleared-by-null
 field SetPreferencesRequest 5 email_notifications bool optional nullable
 field SetPreferencesRequest 6 name string nullable
-field Mailbox 1 address string required
+field Mailbox 1 email string required
 field Mailbox 2 queue string nullable
 field Mailbox 3 imap string nullable
 field Mailbox 4 smtp string nullable
 field Mailbox 5 user string nullable
 field Mailbox 6 provider string nullable
 field Mailbox 7 connected_at time nullable read-only
-field Mailbox 8 problem string nullable read-only
-field Mailbox 9 takes_tags bool read-only
+field Mailbox 8 error string nullable read-only
+field Mailbox 9 plus_addressing bool read-only
 field Mailbox 10 smtp_user string nullable
 field Mailbox 11 uses_relay bool
 field Mailbox 12 imports string nullable
@@ -907,19 +907,19 @@ field Mailbox 13 inbox InboxCounts read-only
 field InboxCounts 1 all uint32
 field InboxCounts 2 unread uint32
 field InboxCounts 3 today uint32
-field ImportMailboxRequest 1 address string required
+field ImportMailboxRequest 1 email string required
 field ImportMailboxRequest 2 imports string required
-field MailProvider 1 name string required
-field MailProvider 2 authorize_url string nullable
-field MailProvider 3 token_url string nullable
-field MailProvider 4 scopes string nullable
-field MailProvider 5 imap string nullable
-field MailProvider 6 smtp string nullable
-field MailProvider 7 client_id string nullable
+field EmailProvider 1 name string required
+field EmailProvider 2 authorize_url string nullable
+field EmailProvider 3 token_url string nullable
+field EmailProvider 4 scopes string nullable
+field EmailProvider 5 imap string nullable
+field EmailProvider 6 smtp string nullable
+field EmailProvider 7 client_id string nullable
 field ListMailboxesResponse 1 mailboxes Mailbox list
 field ListMailboxesResponse 2 next_page_token string nullable
 field ListMailboxesResponse 3 directory_version uint64
-field ListProvidersResponse 1 providers MailProvider list
+field ListProvidersResponse 1 providers EmailProvider list
 field ListProvidersResponse 2 next_page_token string nullable
 field ListProvidersResponse 3 directory_version uint64
 field PutMailboxRequest 1 mailbox Mailbox required
@@ -932,24 +932,24 @@ field PutMailboxResponse 1 authorize_url string nullable
 field PutMailboxResponse 2 inbox InboxCounts
 field AuthorizeRequest 1 code string required
 field AuthorizeRequest 2 state string required
-field PutProviderRequest 1 provider MailProvider required
+field PutProviderRequest 1 provider EmailProvider required
 field PutProviderRequest 2 client_secret string nullable
 field PutProviderRequest 3 create_only bool
 field PutProviderRequest 4 rename_from string nullable
-field TestMailboxRequest 1 address string required
+field TestMailboxRequest 1 email string required
 field TestMailboxRequest 2 reply_to string required
 field TestMailboxRequest 3 key string required
 field TestMailboxResponse 1 steps TestStep list
-field TestMailboxResponse 2 problem string nullable
+field TestMailboxResponse 2 error string nullable
 field TestMailboxResponse 3 done bool
-field TestStep 1 name string required
+field TestStep 1 step string required
 field TestStep 2 milliseconds uint32
 field Trigger 1 name string nullable
 field Trigger 2 position uint32
 field Trigger 3 disabled bool
 field Trigger 10 from string list
 field Trigger 11 to string list
-field Trigger 12 channels Channel list
+field Trigger 12 channels CaseChannel list
 field Trigger 13 words string list
 field Trigger 14 header string nullable
 field Trigger 15 header_value string nullable
@@ -974,7 +974,7 @@ field PutTriggerRequest 5 rename_from string nullable
 field TestTriggerRequest 1 trigger Trigger required
 field TestTriggerResponse 1 matches TriggerMatch list
 field TestTriggerResponse 2 tested uint32
-field TriggerMatch 1 case_id case
+field TriggerMatch 1 id case
 field TriggerMatch 2 title string required
 field TriggerMatch 3 from string nullable
 field TriggerMatch 4 created_at time
@@ -985,7 +985,7 @@ field Customer 3 name string nullable
 field Customer 4 company string nullable
 field Customer 5 language string nullable
 field Customer 6 identities string list
-field Customer 7 addresses string list
+field Customer 7 emails string list
 field Customer 8 phones string list
 field Customer 9 notes CustomerNote list
 field Customer 10 merges CustomerMerge list
@@ -1000,20 +1000,20 @@ field Customer 445 is_unverified bool
 field CustomerEvent 1 field string required
 field CustomerEvent 2 from string nullable
 field CustomerEvent 3 to string nullable
-field CustomerEvent 4 by string nullable
-field CustomerEvent 5 by_name string nullable
-field CustomerEvent 6 at time
+field CustomerEvent 4 author string nullable
+field CustomerEvent 5 author_name string nullable
+field CustomerEvent 6 created_at time
 field CustomerNote 1 number uint64
 field CustomerNote 2 text string required
-field CustomerNote 3 by string nullable
-field CustomerNote 4 by_name string nullable
-field CustomerNote 5 at time
+field CustomerNote 3 author string nullable
+field CustomerNote 4 author_name string nullable
+field CustomerNote 5 created_at time
 field CustomerMerge 1 number uint64
 field CustomerMerge 2 name string nullable
 field CustomerMerge 3 identities string list
-field CustomerMerge 4 by string nullable
-field CustomerMerge 5 by_name string nullable
-field CustomerMerge 6 at time
+field CustomerMerge 4 author string nullable
+field CustomerMerge 5 author_name string nullable
+field CustomerMerge 6 created_at time
 field GetCustomerRequest 1 customer string nullable
 field GetCustomerRequest 2 page_size uint32
 field GetCustomerRequest 3 page_token string nullable
@@ -1024,29 +1024,29 @@ field CustomerResponse 2 cases Case list
 field CustomerResponse 3 next_page_token string nullable
 field CustomerResponse 4 case_count uint64
 field CustomerResponse 350 other_teams_case_count uint64
-field FindCustomersRequest 1 words string required
-field FindCustomersRequest 2 page_size uint32
-field FindCustomersRequest 4 page_token string nullable
-field FindCustomersRequest 3 profiles_only bool
-field FindCustomersResponse 1 customers Customer list
-field FindCustomersResponse 2 next_page_token string nullable
-field ListCustomersRequest 1 words string nullable
+field SearchCustomersRequest 1 query string required
+field SearchCustomersRequest 2 page_size uint32
+field SearchCustomersRequest 4 page_token string nullable
+field SearchCustomersRequest 3 profiles_only bool
+field SearchCustomersResponse 1 customers Customer list
+field SearchCustomersResponse 2 next_page_token string nullable
+field ListCustomersRequest 1 query string nullable
 field ListCustomersRequest 2 page_size uint32
 field ListCustomersRequest 3 page_token string nullable
 field ListCustomersRequest 440 updated_since time nullable
 field ListCustomersResponse 1 customers Customer list
 field ListCustomersResponse 2 next_page_token string nullable
-field ChangeCustomerRequest 1 idempotency_key string nullable
-field ChangeCustomerRequest 2 customer string required
-field ChangeCustomerRequest 3 expected_version uint64 optional nullable
-field ChangeCustomerRequest 4 name string optional nullable cleared-by-null
-field ChangeCustomerRequest 5 company string optional nullable cleared-by-null
-field ChangeCustomerRequest 6 language string optional nullable cleared-by-null
-field ChangeCustomerRequest 7 add_identities string list
-field ChangeCustomerRequest 8 remove_identities string list
-field ChangeCustomerRequest 9 add_note string nullable
-field ChangeCustomerRequest 10 remove_note uint64
-field ChangeCustomerRequest 440 external_id string optional nullable cleared-by-null
+field UpdateCustomerRequest 1 idempotency_key string nullable
+field UpdateCustomerRequest 2 customer string required
+field UpdateCustomerRequest 3 expected_version uint64 optional nullable
+field UpdateCustomerRequest 4 name string optional nullable cleared-by-null
+field UpdateCustomerRequest 5 company string optional nullable cleared-by-null
+field UpdateCustomerRequest 6 language string optional nullable cleared-by-null
+field UpdateCustomerRequest 7 add_identities string list
+field UpdateCustomerRequest 8 remove_identities string list
+field UpdateCustomerRequest 9 add_note string nullable
+field UpdateCustomerRequest 10 remove_note uint64
+field UpdateCustomerRequest 440 external_id string optional nullable cleared-by-null
 field MergeCustomersRequest 1 idempotency_key string nullable
 field MergeCustomersRequest 2 customer string required
 field MergeCustomersRequest 3 other string required
@@ -1062,7 +1062,7 @@ field CustomerExport 1 customer Customer
 field CustomerExport 2 case_count uint64
 field CustomerExport 3 cases ExportedCase list
 field CustomerExport 4 next_page_token string nullable
-field ExportedCase 1 record Case
+field ExportedCase 1 case Case
 field ExportedCase 2 entries Entry list
 field ExportedCase 3 attachments ExportedAttachment list
 field ExportedAttachment 1 entry uint64
@@ -1082,11 +1082,11 @@ field CustomerErasure 7 has_backup bool
 field CustomerErasure 8 requesters string list
 field Webhook 1 name string required
 field Webhook 2 url string required
-field Webhook 3 principal string nullable
+field Webhook 3 user string nullable
 field Webhook 4 events string list
 field Webhook 5 format WebhookFormat nullable
 field Webhook 6 paused bool
-field Webhook 7 problem string nullable read-only
+field Webhook 7 error string nullable read-only
 field Webhook 8 secret_renewed_at time nullable read-only
 field Webhook 9 last_skipped string nullable read-only
 field Webhook 10 header_name string nullable
@@ -1105,7 +1105,7 @@ field WebhookChange 3 types string list
 field WebhookChange 4 action string nullable
 field WebhookChange 5 actor string nullable
 field WebhookChange 6 status CaseStatus nullable
-field WebhookChange 8 record Case optional nullable
+field WebhookChange 8 case Case optional nullable
 field WebhookChange 9 entries Entry list
 field WebhookChange 11 customer WebhookCustomer optional nullable
 field WebhookChange 12 profile Customer optional nullable
@@ -1138,10 +1138,10 @@ field PreviousRequester 4 phone string nullable
 field WebhookDelivery 1 event_id string nullable
 field WebhookDelivery 2 type string nullable
 field WebhookDelivery 3 case_id string nullable
-field WebhookDelivery 4 at time required
+field WebhookDelivery 4 created_at time required
 field WebhookDelivery 5 attempt uint32
 field WebhookDelivery 6 status uint32 nullable
-field WebhookDelivery 7 problem string nullable
+field WebhookDelivery 7 error string nullable
 field WebhookDelivery 8 customer_id string nullable
 field WebhookDelivery 9 refusals uint32
 field WebhookDelivery 330 case_number uint64 nullable
@@ -1172,52 +1172,52 @@ field ReportRequest 1 first_day string nullable
 field ReportRequest 2 last_day string nullable
 field ReportRequest 3 days uint32
 field ReportRequest 4 interval ReportInterval nullable
-field ReportRequest 5 by FigurePart nullable
+field ReportRequest 5 group_by Dimension nullable
 field ReportRequest 6 queue string nullable
 field ReportRequest 7 team string nullable
 field ReportRequest 8 agent string nullable
-field ReportRequest 9 channel Channel nullable
+field ReportRequest 9 channel CaseChannel nullable
 field ReportRequest 10 tag string nullable
-field ReportRequest 11 series_by FigurePart list
+field ReportRequest 11 series_by Dimension list
 field CaseReport 1 first_day string required
 field CaseReport 2 last_day string required
-field CaseReport 3 zone string nullable
+field CaseReport 3 time_zone string nullable
 field CaseReport 4 interval ReportInterval nullable
-field CaseReport 5 total Figures
-field CaseReport 6 series Figures list
-field CaseReport 7 groups Figures list
+field CaseReport 5 total Metrics
+field CaseReport 6 series Metrics list
+field CaseReport 7 groups Metrics list
 field CaseReport 8 busiest_hours uint64 list
-field CaseReport 9 now Figures
-field Figures 1 day string nullable
-field Figures 2 queue string nullable
-field Figures 3 team string nullable
-field Figures 4 agent string nullable
-field Figures 5 channel Channel nullable
-field Figures 6 created uint64
-field Figures 7 resolved uint64
-field Figures 8 closed uint64
-field Figures 9 reopened uint64
-field Figures 10 solved_at_once uint64
-field Figures 11 surveys uint64
-field Figures 12 ratings uint64
-field Figures 13 first_answer Durations
-field Figures 14 solution Durations
-field Figures 15 promised uint64
-field Figures 16 in_time uint64
-field Figures 17 waiting uint64
-field Figures 18 open uint64
-field Figures 19 pending uint64
-field Figures 20 thanks uint64
-field Figures 190 resolved_by_ai uint64
-field Figures 21 tag string nullable
-field Figures 22 hour uint32
-field Figures 23 satisfied uint64
-field Figures 24 replies uint64
-field Figures 25 missed_calls uint64
-field Figures 26 reviews uint64
-field Figures 27 review_ratings uint64
-field Figures 28 first_answer_business Durations
-field Figures 29 solution_business Durations
+field CaseReport 9 now Metrics
+field Metrics 1 day string nullable
+field Metrics 2 queue string nullable
+field Metrics 3 team string nullable
+field Metrics 4 agent string nullable
+field Metrics 5 channel CaseChannel nullable
+field Metrics 6 created uint64
+field Metrics 7 resolved uint64
+field Metrics 8 closed uint64
+field Metrics 9 reopened uint64
+field Metrics 10 first_contact_resolutions uint64
+field Metrics 11 rating_count uint64
+field Metrics 12 rating_sum uint64
+field Metrics 13 first_response_time Durations
+field Metrics 14 resolution_time Durations
+field Metrics 15 sla_targets uint64
+field Metrics 16 sla_met uint64
+field Metrics 17 unassigned uint64
+field Metrics 18 open uint64
+field Metrics 19 pending uint64
+field Metrics 20 no_reply_needed uint64
+field Metrics 190 resolved_by_ai uint64
+field Metrics 21 tag string nullable
+field Metrics 22 hour uint32
+field Metrics 23 satisfied uint64
+field Metrics 24 replies uint64
+field Metrics 25 missed_calls uint64
+field Metrics 26 reviews uint64
+field Metrics 27 review_rating_sum uint64
+field Metrics 28 first_response_business_time Durations
+field Metrics 29 resolution_business_time Durations
 field Durations 1 count uint64
 field Durations 2 average_ms uint64
 field Durations 3 median_ms uint64
@@ -1233,18 +1233,18 @@ field ReportCasesRequest 8 page_token string nullable
 field ReportCasesResponse 1 cases CountedCase list
 field ReportCasesResponse 2 next_page_token string nullable
 field ReportCasesResponse 3 total uint64
-field CountedCase 1 case_id case nullable
+field CountedCase 1 id case nullable
 field CountedCase 2 number uint64 nullable
 field CountedCase 3 title string nullable
 field CountedCase 4 status CaseStatus nullable
 field CountedCase 5 customer string nullable
 field CountedCase 6 is_erased bool
-field CountedCase 7 at time
+field CountedCase 7 counted_at time
 field CountedCase 8 local_time string nullable
 field CountedCase 9 queue string nullable
 field CountedCase 10 team string nullable
 field CountedCase 11 agent string nullable
-field CountedCase 12 channel Channel nullable
+field CountedCase 12 channel CaseChannel nullable
 field CountedCase 13 target ReportTarget nullable
 field CountedCase 14 is_met bool
 field CountedCase 15 rating uint32 nullable
@@ -1265,12 +1265,12 @@ field SearchResponse 9 customers Customer list
 field SearchResponse 10 words string nullable
 field SearchResponse 11 suggested_filters string list
 field SearchResponse 12 unsupported string list
-field SearchHit 1 record Case
+field SearchHit 1 case Case
 field SearchHit 2 title TextRun list
 field SearchHit 3 passages Passage list
 field Passage 1 entry uint64 nullable
 field Passage 2 author string nullable
-field Passage 3 staff_only bool
+field Passage 3 internal bool
 field Passage 4 parts TextRun list
 field Passage 5 is_note bool
 field Passage 400 text string required
@@ -1280,7 +1280,7 @@ field TextRun 2 is_match bool
 field CreateRequest 1 idempotency_key string nullable
 field CreateRequest 2 title string nullable
 field CreateRequest 3 requester Requester optional nullable
-field CreateRequest 4 channel Channel nullable
+field CreateRequest 4 channel CaseChannel nullable
 field CreateRequest 5 channel_info map
 field CreateRequest 6 message string required
 field CreateRequest 7 queue string nullable
@@ -1288,48 +1288,48 @@ field CreateRequest 8 priority Priority nullable
 field CreateRequest 9 tags string list
 field CreateRequest 10 fields map
 field CreateRequest 11 links CaseLink list
-field CreateRequest 12 as_owner bool
-field CreateRequest 13 files string list
+field CreateRequest 12 assign_to_me bool
+field CreateRequest 13 attachments string list
 field CreateRequest 14 send bool
-field CreateRequest 60 copy_to string list
+field CreateRequest 60 cc string list
 field CreateRequest 61 bcc string list
 field CreateRequest 440 external_id string nullable
 field ExecuteRequest 1 idempotency_key string nullable
 field ExecuteRequest 2 case_id case required
 field ExecuteRequest 3 expected_version uint64 optional nullable
 field ExecuteRequest 460 seen_version uint64 optional nullable
-field ExecuteRequest 4 copy_to string list
-field ExecuteRequest 5 without string list
-field ExecuteRequest 6 files string list
-field ExecuteRequest 7 only_copy_to bool
+field ExecuteRequest 4 cc string list
+field ExecuteRequest 5 remove_cc string list
+field ExecuteRequest 6 attachments string list
+field ExecuteRequest 7 replace_cc bool
 field ExecuteRequest 65 keep_open bool
 field ExecuteRequest 60 bcc string list
 field ExecuteRequest 190 articles ArticleUse optional nullable
 field ExecuteRequest 191 hand_over HandOverReason nullable
-field ExecuteRequest 10 comment ReplyAction optional nullable oneof=action
-field ExecuteRequest 54 schedule_reply ScheduleAction optional nullable oneof=action
-field ExecuteRequest 55 send_scheduled_reply SendScheduledAction optional nullable oneof=action
-field ExecuteRequest 56 cancel_scheduled_reply CancelScheduledAction optional nullable oneof=action
+field ExecuteRequest 10 reply ReplyAction optional nullable oneof=action
+field ExecuteRequest 54 send_later SendLaterAction optional nullable oneof=action
+field ExecuteRequest 55 send_now SendNowAction optional nullable oneof=action
+field ExecuteRequest 56 cancel_send CancelSendAction optional nullable oneof=action
 field ExecuteRequest 44 macro MacroAction optional nullable oneof=action
 field ExecuteRequest 11 note TextAction optional nullable oneof=action
 field ExecuteRequest 43 draft TextAction optional nullable oneof=action
 field ExecuteRequest 18 request_info QuestionAction optional nullable oneof=action
 field ExecuteRequest 52 forward ForwardAction optional nullable oneof=action
-field ExecuteRequest 34 submit_survey Survey optional nullable oneof=action
+field ExecuteRequest 34 rate SatisfactionRating optional nullable oneof=action
 field ExecuteRequest 12 assign AgentAction optional nullable oneof=action
 field ExecuteRequest 13 accept EmptyAction optional nullable oneof=action
 field ExecuteRequest 14 decline ReasonAction optional nullable oneof=action
-field ExecuteRequest 15 assign_to_me TakeAction optional nullable oneof=action
+field ExecuteRequest 15 assign_to_me AssignToMeAction optional nullable oneof=action
 field ExecuteRequest 16 escalate EscalateAction optional nullable oneof=action
 field ExecuteRequest 26 transfer_to_queue QueueAction optional nullable oneof=action
 field ExecuteRequest 27 transfer_to_agent AgentAction optional nullable oneof=action
 field ExecuteRequest 28 reassign AgentAction optional nullable oneof=action
-field ExecuteRequest 48 take_back EmptyAction optional nullable oneof=action
-field ExecuteRequest 47 helped EmptyAction optional nullable oneof=action
+field ExecuteRequest 48 undo_transfer EmptyAction optional nullable oneof=action
+field ExecuteRequest 47 dismiss_alert EmptyAction optional nullable oneof=action
 field ExecuteRequest 17 park ParkAction optional nullable oneof=action
-field ExecuteRequest 19 wait_for_external ExternalWait optional nullable oneof=action
+field ExecuteRequest 19 wait_on_third_party ThirdPartyWait optional nullable oneof=action
 field ExecuteRequest 20 resume EmptyAction optional nullable oneof=action
-field ExecuteRequest 21 propose_solution SolutionAction optional nullable oneof=action
+field ExecuteRequest 21 resolve ResolveAction optional nullable oneof=action
 field ExecuteRequest 45 no_reply_needed NoReplyNeededAction optional nullable oneof=action
 field ExecuteRequest 22 accept_solution TextAction optional nullable oneof=action
 field ExecuteRequest 23 reject_solution ReasonAction optional nullable oneof=action
@@ -1353,18 +1353,18 @@ field ExecuteRequest 59 undo_merge UndoMergeAction optional nullable oneof=actio
 field ExecuteRequest 51 review Review optional nullable oneof=action
 field ReplyAction 1 text string required
 field ReplyAction 2 from_customer bool
-field ScheduleAction 1 text string required
-field ScheduleAction 2 send_at time required
-field ScheduleAction 3 resolves bool
-field SendScheduledAction 1 entry uint64
-field CancelScheduledAction 1 entry uint64
-field CancelScheduledAction 2 discard bool
+field SendLaterAction 1 text string required
+field SendLaterAction 2 send_at time required
+field SendLaterAction 3 resolves bool
+field SendNowAction 1 entry uint64
+field CancelSendAction 1 entry uint64
+field CancelSendAction 2 discard bool
 field RedactAction 1 entry uint64
 field RedactAction 2 attachment uint32
 field RedactAction 3 words string list
 field PreviewRedactionRequest 1 case_id case required
 field PreviewRedactionRequest 2 words string list required
-field RedactionPreview 1 places uint32
+field RedactionPreview 1 matches uint32
 field RedactionPreview 2 originals uint32
 field RedactionPreview 3 excerpts RedactionExcerpt list
 field RedactionExcerpt 1 case_id case
@@ -1372,7 +1372,7 @@ field RedactionExcerpt 2 entry uint64
 field RedactionExcerpt 3 text TextRun list
 field SplitAction 1 entry uint64 required
 field MergeAction 1 into case required
-field TakeAction 1 from string nullable
+field AssignToMeAction 1 from string nullable
 field TextAction 1 text string nullable
 field CloseAction 1 notes string nullable
 field MacroAction 1 name string nullable
@@ -1394,11 +1394,11 @@ field EscalateAction 2 target EscalationTarget optional nullable required
 field EscalateAction 3 summary string nullable
 field ParkAction 1 reason string nullable
 field ParkAction 2 until time nullable
-field SolutionAction 1 note string nullable
-field SolutionAction 2 message string nullable
+field ResolveAction 1 note string nullable
+field ResolveAction 2 message string nullable
 field UpdateAction 1 title string optional nullable cleared-by-null
 field UpdateAction 2 requester_name string optional nullable cleared-by-null
-field UpdateAction 3 requester_address string optional nullable cleared-by-null
+field UpdateAction 3 requester_email string optional nullable cleared-by-null
 field UpdateAction 4 requester_phone string optional nullable cleared-by-null
 field UpdateAction 5 priority Priority nullable
 field UpdateAction 6 fields map
@@ -1416,7 +1416,7 @@ field BulkRequest 12 note TextAction optional nullable oneof=action
 field BulkRequest 13 update UpdateAction optional nullable oneof=action
 field BulkRequest 14 assign AgentAction optional nullable oneof=action
 field BulkRequest 15 assign_to_me EmptyAction optional nullable oneof=action
-field BulkRequest 16 resolve SolutionAction optional nullable oneof=action
+field BulkRequest 16 resolve ResolveAction optional nullable oneof=action
 field BulkRequest 17 close CloseAction optional nullable oneof=action
 field BulkRequest 18 mark_spam EmptyAction optional nullable oneof=action
 field BulkRequest 19 delete ReasonAction optional nullable oneof=action
@@ -1442,37 +1442,37 @@ field GetRequest 1 case_id case required
 field MarkSeenRequest 1 case_id case required
 field MarkSeenRequest 2 through uint64
 field MentionableRequest 1 case_id case required
-field MentionableRequest 2 words string nullable
-field MentionableResponse 1 people Principal list
+field MentionableRequest 2 query string nullable
+field MentionableResponse 1 people User list
 field ReadMentionRequest 1 case_id case required
 field ReadMentionRequest 2 through uint64
 field ListRequest 1 statuses CaseStatus list
 field ListRequest 2 queue string nullable
 field ListRequest 3 team string nullable
-field ListRequest 4 owner string nullable
+field ListRequest 4 assignee string nullable
 field ListRequest 5 requester string nullable
 field ListRequest 6 tag string nullable
 field ListRequest 7 order ListOrder nullable
 field ListRequest 8 page_size uint32
 field ListRequest 9 page_token string nullable
 field ListRequest 11 priorities Priority list
-field ListRequest 14 unread bool
-field ListRequest 12 changed_since time nullable
-field ListRequest 15 needs_help_from string nullable
-field ListRequest 10 words string nullable
-field ListRequest 70 channel Channel nullable
+field ListRequest 14 has_unread_feedback bool
+field ListRequest 12 updated_since time nullable
+field ListRequest 15 alerted string nullable
+field ListRequest 10 query string nullable
+field ListRequest 70 channel CaseChannel nullable
 field ListRequest 105 in_call bool
 field ListRequest 240 mentions_me bool
 field ListRequest 440 external_id string nullable
 field CountRequest 1 lists ListRequest list required
 field CountResponse 1 counts uint64 list
-field MailsRequest 1 page_size uint32
-field MailsRequest 2 page_token string nullable
-field MailsResponse 1 mails Delivery list
-field MailsResponse 2 count uint64
-field MailsResponse 3 next_page_token string nullable
-field RetryMailsRequest 1 case_id case nullable
-field RetryMailsResponse 1 count uint64
+field ListOutboxRequest 1 page_size uint32
+field ListOutboxRequest 2 page_token string nullable
+field ListOutboxResponse 1 emails Delivery list
+field ListOutboxResponse 2 count uint64
+field ListOutboxResponse 3 next_page_token string nullable
+field RetryOutboxRequest 1 case_id case nullable
+field RetryOutboxResponse 1 count uint64
 field PreviewEmailRequest 1 case_id case nullable
 field PreviewEmailRequest 2 entry uint64
 field PreviewEmailRequest 3 settings map
@@ -1480,65 +1480,65 @@ field PreviewEmailRequest 4 queue string nullable
 field PreviewEmailRequest 320 acknowledgement bool
 field PreviewEmailRequest 321 acknowledgement_text string optional nullable cleared-by-null
 field EmailPreview 1 from_name string nullable
-field EmailPreview 2 from_address string nullable
+field EmailPreview 2 from_email string nullable
 field EmailPreview 3 to_name string nullable
-field EmailPreview 4 to_address string nullable
+field EmailPreview 4 to_email string nullable
 field EmailPreview 5 subject string required
 field EmailPreview 6 text string required
 field EmailPreview 7 html string required
 field EmailPreview 8 attachments Attachment list
-field LookersResponse 1 names string list
+field Viewers 1 names string list
 field ListResponse 1 cases Case list
 field ListResponse 2 next_page_token string nullable
-field ListResponse 3 reach ListReach optional nullable
+field ListResponse 3 search_progress SearchProgress optional nullable
 field ListResponse 380 incomplete bool
-field ListReach 1 ended bool
-field ListReach 2 since time nullable
-field HistoryRequest 1 case_id case required
-field HistoryRequest 3 page_size uint32
-field HistoryRequest 5 page_token string nullable
-field HistoryRequest 4 whole_texts bool
-field HistoryResponse 1 entries Entry list
-field HistoryResponse 3 next_page_token string nullable
-field VerifyRequest 1 case_id case required
-field VerifyResponse 1 valid bool
-field VerifyResponse 2 links uint64
-field VerifyResponse 3 broken_version uint64 nullable
-field VerifyResponse 4 head hex nullable
-field VerifyResponse 5 erased uint64
-field GetRawRequest 1 case_id case required
-field GetRawRequest 2 entry uint64 required
-field GetRawResponse 1 raw bytes
+field SearchProgress 1 ended bool
+field SearchProgress 2 since time nullable
+field ListEntriesRequest 1 case_id case required
+field ListEntriesRequest 3 page_size uint32
+field ListEntriesRequest 5 page_token string nullable
+field ListEntriesRequest 4 include_quoted bool
+field ListEntriesResponse 1 entries Entry list
+field ListEntriesResponse 3 next_page_token string nullable
+field VerifyCaseAuditLogRequest 1 case_id case required
+field VerifyCaseAuditLogResponse 1 valid bool
+field VerifyCaseAuditLogResponse 2 links uint64
+field VerifyCaseAuditLogResponse 3 broken_version uint64 nullable
+field VerifyCaseAuditLogResponse 4 head hex nullable
+field VerifyCaseAuditLogResponse 5 erased uint64
+field GetOriginalEmailRequest 1 case_id case required
+field GetOriginalEmailRequest 2 entry uint64 required
+field GetOriginalEmailResponse 1 content bytes
 field WatchRequest 1 resume_token string nullable
 field WatchRequest 2 from_start bool
 field WatchRequest 3 case_id case nullable
 field WatchRequest 4 list ListRequest optional nullable
-field WatchRequest 5 gather_ms uint32
+field WatchRequest 5 batch_ms uint32
 field WatchRequest 95 hints bool
 field WatchEvent 1 resume_token string nullable
-field WatchEvent 2 case_id case nullable
+field WatchEvent 2 id case nullable
 field WatchEvent 3 version uint64
-field WatchEvent 4 at time nullable
+field WatchEvent 4 created_at time nullable
 field WatchEvent 5 action string nullable
 field WatchEvent 6 status CaseStatus nullable
-field WatchEvent 7 owner string nullable
+field WatchEvent 7 assignee string nullable
 field WatchEvent 8 actor string nullable
-field WatchEvent 9 gone bool
+field WatchEvent 9 removed bool
 field WatchEvent 10 heartbeat bool
 field WatchEvent 11 queue string nullable
 field WatchEvent 12 team string nullable
-field WatchEvent 14 needs_your_help bool
-field WatchEvent 13 before WatchPlace optional nullable
+field WatchEvent 14 alerts_you bool
+field WatchEvent 13 before PreviousState optional nullable
 field WatchEvent 95 hint ChatHint nullable
 field WatchEvent 96 actor_name string nullable
-field WatchPlace 1 status CaseStatus nullable
-field WatchPlace 2 owner string nullable
-field WatchPlace 3 queue string nullable
-field WatchPlace 4 team string nullable
-field WatchPlace 5 needs_your_help bool
+field PreviousState 1 status CaseStatus nullable
+field PreviousState 2 assignee string nullable
+field PreviousState 3 queue string nullable
+field PreviousState 4 team string nullable
+field PreviousState 5 alerts_you bool
 field DeskRequest 1 lists ListRequest list
 field DeskRequest 2 counts ListRequest list
-field DeskRequest 3 principals bool
+field DeskRequest 3 users bool
 field DeskRequest 4 case_id case nullable
 field DeskRequest 5 entries uint64
 field DeskRequest 6 customers_cases uint32
@@ -1547,14 +1547,14 @@ field DeskRequest 210 views bool
 field DeskRequest 211 after_entry uint64
 field DeskRequest 212 is_update bool
 field DeskResponse 1 counts uint64 list
-field DeskResponse 2 waiting QueueCount list
+field DeskResponse 2 unassigned QueueCount list
 field DeskResponse 3 opened Case optional nullable
 field DeskResponse 4 viewers string list
 field DeskResponse 5 lists ListResponse list
-field DeskResponse 6 history HistoryResponse
+field DeskResponse 6 history ListEntriesResponse
 field DeskResponse 7 customers_cases ListResponse
 field DeskResponse 8 queues ListQueuesResponse optional nullable
-field DeskResponse 9 principals ListPrincipalsResponse
+field DeskResponse 9 users ListUsersResponse
 field DeskResponse 10 replies ListSavedRepliesResponse
 field DeskResponse 130 customer Customer optional nullable
 field DeskResponse 131 customers_case_count uint64
@@ -1570,19 +1570,19 @@ field QueueCount 2 count uint64
 field ForwardAction 1 to string required
 field ForwardAction 2 text string required
 field ForwardAction 3 entry uint64
-field UploadRequest 1 case_id case nullable
-field UploadRequest 2 create_key string nullable
-field UploadRequest 3 file_name string required
-field UploadRequest 4 content bytes required
-field UploadResponse 1 token string required
-field GetFileRequest 1 case_id case required
-field GetFileRequest 2 entry uint64 required
-field GetFileRequest 3 attachment uint32 required
-field GetFileRequest 4 chunk uint32
-field GetFileResponse 1 file Attachment optional nullable
-field GetFileResponse 2 content bytes
-field GetFileResponse 3 more bool
-field GetFileResponse 4 viewable_type string nullable
+field UploadAttachmentRequest 1 case_id case nullable
+field UploadAttachmentRequest 2 create_key string nullable
+field UploadAttachmentRequest 3 file_name string required
+field UploadAttachmentRequest 4 content bytes required
+field UploadAttachmentResponse 1 token string required
+field GetAttachmentRequest 1 case_id case required
+field GetAttachmentRequest 2 entry uint64 required
+field GetAttachmentRequest 3 attachment uint32 required
+field GetAttachmentRequest 4 chunk uint32
+field GetAttachmentResponse 1 attachment Attachment optional nullable
+field GetAttachmentResponse 2 content bytes
+field GetAttachmentResponse 3 more bool
+field GetAttachmentResponse 4 viewable_type string nullable
 field WelcomeResponse 1 company string nullable
 field WelcomeResponse 2 emails_links bool
 field WelcomeResponse 3 awaits_setup bool
@@ -1593,7 +1593,7 @@ field SetUpRequest 3 display_name string required
 field SetUpRequest 4 email string required
 field SetUpRequest 5 company string required
 field SetUpRequest 6 language string nullable
-field SetUpRequest 7 zone string nullable
+field SetUpRequest 7 time_zone string nullable
 field SetUpRequest 8 queue_name string nullable
 field RequestLinkRequest 1 email string required
 field RequestLinkRequest 2 for_customer bool
@@ -1613,12 +1613,12 @@ field Suggestions 1 articles Suggestion list
 field Suggestions 3 scoring Scoring nullable
 field Suggestions 5 question string nullable
 field Suggestions 6 article_count uint32
-field Suggestion 1 id string required
+field Suggestion 1 slug string required
 field Suggestion 2 title string required
 field Suggestion 3 version uint64
 field Suggestion 4 language string nullable
-field Suggestion 5 is_public bool
-field Suggestion 6 is_sendable bool
+field Suggestion 5 public bool
+field Suggestion 6 ai_approved bool
 field Suggestion 7 score uint32
 field Suggestion 8 text string nullable
 field Suggestion 9 is_sample bool
@@ -1632,7 +1632,7 @@ field EvaluateResponse 5 has_endpoint bool
 field EvaluateResponse 6 embeddings_missing uint32
 field EvaluateResponse 7 endpoint_error string nullable
 field QuestionOutcome 1 has_article bool
-field QuestionOutcome 2 place uint32
+field QuestionOutcome 2 rank uint32
 field QuestionOutcome 3 is_offered bool
 field DraftRequest 1 case_id case required
 field DraftRequest 2 articles string list
@@ -1647,7 +1647,7 @@ field TextPart 1 text string required
 field TextPart 2 is_unsupported bool
 field TextPart 3 source uint32 nullable
 field DraftSource 1 number uint32
-field DraftSource 2 id string required
+field DraftSource 2 slug string required
 field DraftSource 3 title string required
 field DraftSource 4 version uint64
 field TestEndpointsResponse 1 endpoints EndpointTest list
@@ -1670,12 +1670,12 @@ field AssistantReport 9 articles ArticleCounts list
 field AssistantReport 14 queues string list
 field AssistantReport 15 article_count uint32
 field AssistantReport 16 public_count uint32
-field AssistantReport 17 automatic_count uint32
+field AssistantReport 17 ai_approved_count uint32
 field AssistantReport 18 sample_count uint32
 field AssistantReport 370 acknowledged uint64
 field HandOverCount 1 reason HandOverReason nullable
 field HandOverCount 2 count uint64
-field ArticleCounts 1 id string required
+field ArticleCounts 1 slug string required
 field ArticleCounts 2 title string nullable
 field ArticleCounts 3 answered uint64
 field ArticleCounts 4 resolved uint64
@@ -1698,7 +1698,7 @@ field QuestionGroup 1 questions OpenQuestion list
 field OpenQuestion 1 case_id case
 field OpenQuestion 2 entry uint64
 field OpenQuestion 3 text string required
-field OpenQuestion 4 at time
+field OpenQuestion 4 created_at time
 field OpenQuestion 5 was_answered bool
 field NodeStatus 1 node_id uint64
 field NodeStatus 2 address string required
@@ -1730,20 +1730,20 @@ field StatusResponse 8 shard_count uint32
 field StatusResponse 9 directory_version uint64
 field StatusResponse 10 log_bytes uint64
 field StatusResponse 11 uptime_ms uint64
-field StatusResponse 12 clock_step ClockStep optional nullable
+field StatusResponse 12 clock_jump ClockJump optional nullable
 field StatusResponse 13 cluster_version uint32
 field StatusResponse 400 stage string required
 field StatusResponse 15 problems Problem list
-field ClockStep 1 time time
-field ClockStep 2 ahead_ms int64
-field ClockStep 3 refused bool
-field ClockStep 4 machine_time time
-field JudgeClockRequest 1 right bool
-field JudgeClockRequest 2 ahead_ms int64 required
-field JudgeClockResponse 1 time time
+field ClockJump 1 time time
+field ClockJump 2 ahead_ms int64
+field ClockJump 3 refused bool
+field ClockJump 4 machine_time time
+field ConfirmClockRequest 1 confirm bool
+field ConfirmClockRequest 2 ahead_ms int64 required
+field ConfirmClockResponse 1 time time
 field Setting 1 name string required
 field Setting 2 value string required
-field Setting 3 default_value string required
+field Setting 3 default string required
 field Setting 4 description string required
 field GetSettingsResponse 1 settings Setting list
 field SetSettingRequest 1 idempotency_key string nullable
@@ -1773,15 +1773,15 @@ field ReadmitRequest 1 node string required
 field DecommissionResponse 1 node_id uint64
 field DecommissionResponse 2 replicas uint32
 field DecommissionResponse 3 removed bool
-field NightsRequest 1 page_size uint32
-field NightsRequest 2 page_token string nullable
-field Night 1 number uint64
-field Night 2 boundary time
-field Night 3 shards_done uint32
-field Night 4 finished bool
-field Night 5 erase_after_years uint32 nullable
-field NightsResponse 1 nights Night list
-field NightsResponse 2 next_page_token string nullable
+field ListArchiveRunsRequest 1 page_size uint32
+field ListArchiveRunsRequest 2 page_token string nullable
+field ArchiveRun 1 number uint64
+field ArchiveRun 2 boundary time
+field ArchiveRun 3 shards_done uint32
+field ArchiveRun 4 finished bool
+field ArchiveRun 5 erase_after_years uint32 nullable
+field ListArchiveRunsResponse 1 runs ArchiveRun list
+field ListArchiveRunsResponse 2 next_page_token string nullable
 field GroupLoad 1 group uint32
 field GroupLoad 2 leader uint64
 field GroupLoad 3 leads bool
@@ -1796,7 +1796,7 @@ field MemberLag 2 entries uint64
 field LoadResponse 1 node_id uint64
 field LoadResponse 2 clock_ns quoted
 field LoadResponse 3 uptime_ms uint64
-field LoadResponse 4 objections string list
+field LoadResponse 4 not_ready_reasons string list
 field LoadResponse 5 calls uint64
 field LoadResponse 6 calls_open uint64
 field LoadResponse 7 connections uint64
@@ -1815,10 +1815,10 @@ field UpgradeRequest 1 idempotency_key string nullable
 field UpgradeRequest 2 version uint32 required
 field ListPublicArticlesRequest 1 page_size uint32
 field ListPublicArticlesRequest 2 page_token string nullable
-field SearchPublicArticlesRequest 1 text string required
+field SearchPublicArticlesRequest 1 query string required
 field SearchPublicArticlesRequest 2 page_size uint32
 field SearchPublicArticlesRequest 3 page_token string nullable
-field ReadPublicArticleRequest 1 id string required
+field ReadPublicArticleRequest 1 slug string required
 field PublicArticles 1 articles PublicArticle list
 field PublicArticles 7 next_page_token string nullable
 field PublicArticles 2 company string nullable
@@ -1826,54 +1826,54 @@ field PublicArticles 3 language string nullable
 field PublicArticles 4 widget string nullable
 field PublicArticles 6 email string nullable
 field PublicArticles 232 brand Brand
-field PublicArticle 1 id string required
+field PublicArticle 1 slug string required
 field PublicArticle 2 title string required
 field PublicArticle 3 language string nullable
 field PublicArticle 4 excerpt string nullable
 field PublicArticle 5 text string required
 field PublicArticle 6 is_sample bool
-field SubmitRequest 1 mail bytes optional nullable oneof=contact
+field SubmitRequest 1 email bytes optional nullable oneof=contact
 field SubmitRequest 2 chat bytes optional nullable oneof=contact
 field SubmitRequest 3 call bytes optional nullable oneof=contact
 field SubmitRequest 4 queue string nullable
 field SubmitRequest 105 voicemail bytes
-field SubmitResponse 1 case_id case nullable
+field SubmitResponse 1 id case nullable
 field SubmitResponse 2 outcome SubmitOutcome nullable
 field SubmitResponse 3 duplicate bool
 field SubmitResponse 4 external_key string nullable
 field SubmitResponse 5 status CaseStatus nullable
 field SubmitResponse 330 number uint64 nullable
-field RefusedRequest 1 page_size uint32
-field RefusedRequest 2 page_token string nullable
-field RefusedMail 1 at time
-field RefusedMail 2 from string nullable
-field RefusedMail 3 reason string required
-field RefusedResponse 1 mails RefusedMail list
-field RefusedResponse 2 next_page_token string nullable
+field ListRejectedRequest 1 page_size uint32
+field ListRejectedRequest 2 page_token string nullable
+field RejectedEmail 1 created_at time
+field RejectedEmail 2 from string nullable
+field RejectedEmail 3 reason string required
+field ListRejectedResponse 1 emails RejectedEmail list
+field ListRejectedResponse 2 next_page_token string nullable
 field SamplesRequest 1 idempotency_key string nullable
 field SamplesResponse 1 cases Case list
-field Article 1 name string required
+field Article 1 slug string required
 field Article 2 title string required
 field Article 3 text string nullable
 field Article 4 language string nullable
-field Article 5 is_public bool
-field Article 6 is_automatic bool
+field Article 5 public bool
+field Article 6 ai_approved bool
 field Article 7 questions string list
 field Article 8 version uint64
-field Article 9 changed_by string nullable read-only
-field Article 10 changed_by_name string nullable read-only
-field Article 11 changed_at time read-only
+field Article 9 updated_by string nullable read-only
+field Article 10 updated_by_name string nullable read-only
+field Article 11 updated_at time read-only
 field Article 12 question_count uint32 read-only
 field Article 13 text_bytes uint32 read-only
-field GetArticleRequest 1 name string required
+field GetArticleRequest 1 slug string required
 field GetArticleRequest 2 version uint64
-field ListArticlesRequest 1 words string nullable
+field ListArticlesRequest 1 query string nullable
 field ListArticlesRequest 2 page_size uint32
 field ListArticlesRequest 3 page_token string nullable
 field ListArticlesResponse 1 articles Article list
 field ListArticlesResponse 2 next_page_token string nullable
 field ListArticlesResponse 3 directory_version uint64
-field ArticleVersionsRequest 1 name string required
+field ArticleVersionsRequest 1 slug string required
 field ArticleVersionsRequest 2 page_size uint32
 field ArticleVersionsRequest 3 page_token string nullable
 field ArticleVersionsResponse 1 versions Article list
@@ -1883,50 +1883,50 @@ field PutArticleRequest 2 article Article required
 field PutArticleRequest 3 create_only bool
 field PutArticleRequest 5 rename_from string nullable
 field AddQuestionRequest 1 idempotency_key string nullable
-field AddQuestionRequest 2 name string required
+field AddQuestionRequest 2 slug string required
 field AddQuestionRequest 3 question string required
 field ArticleReceipt 1 version uint64
 field DescribeWidgetRequest 1 widget string required
 field DescribeWidgetRequest 2 identity string nullable
-field WidgetFacts 1 name string required
-field WidgetFacts 2 company string nullable
-field WidgetFacts 232 brand Brand
-field WidgetFacts 4 greeting string nullable
-field WidgetFacts 5 privacy_link string nullable
-field WidgetFacts 6 sites string list
-field WidgetFacts 7 replies_now bool
-field WidgetFacts 8 opens_at time nullable
-field WidgetFacts 9 email string nullable
-field WidgetFacts 10 line_bytes_max uint32
-field WidgetFacts 11 sends_email bool
-field WidgetFacts 12 language string nullable
-field WidgetFacts 13 signed_as string nullable
-field WidgetFacts 175 ai_agent bool
-field WidgetFacts 195 has_articles bool
+field WidgetInfo 1 name string required
+field WidgetInfo 2 company string nullable
+field WidgetInfo 232 brand Brand
+field WidgetInfo 4 greeting string nullable
+field WidgetInfo 5 privacy_link string nullable
+field WidgetInfo 6 sites string list
+field WidgetInfo 7 replies_now bool
+field WidgetInfo 8 opens_at time nullable
+field WidgetInfo 9 email string nullable
+field WidgetInfo 10 message_bytes_max uint32
+field WidgetInfo 11 sends_email bool
+field WidgetInfo 12 language string nullable
+field WidgetInfo 13 signed_as string nullable
+field WidgetInfo 175 ai_agent bool
+field WidgetInfo 195 has_articles bool
 field WidgetButtons 1 buttons WidgetButton list
 field WidgetButtons 2 brand Brand
 field WidgetButton 1 name string nullable
-field BeginRequest 1 widget string required
-field BeginRequest 2 key string required
-field BeginRequest 3 text string nullable
-field BeginRequest 4 name string nullable
-field BeginRequest 5 address string nullable
-field BeginRequest 6 identity string nullable
-field BeginRequest 7 form bool
-field BeginRequest 8 subject string nullable
-field BeginRequest 9 files string list
-field BeginRequest 10 language string nullable
-field BeginRequest 11 page string nullable
-field BeginRequest 12 honeypot bool
+field StartRequest 1 widget string required
+field StartRequest 2 idempotency_key string
+field StartRequest 3 text string nullable
+field StartRequest 4 name string nullable
+field StartRequest 5 email string nullable
+field StartRequest 6 identity string nullable
+field StartRequest 7 form bool
+field StartRequest 8 subject string nullable
+field StartRequest 9 attachments string list
+field StartRequest 10 language string nullable
+field StartRequest 11 page string nullable
+field StartRequest 12 honeypot bool
 field ResumeChatRequest 1 widget string required
 field ResumeChatRequest 2 identity string nullable
 field ResumeChatRequest 3 guest_case string nullable
-field ResumeChatRequest 4 key string nullable
+field ResumeChatRequest 4 guest_key string nullable
 field UploadPermit 1 token string nullable
-field SendLineRequest 1 idempotency_key string nullable
-field SendLineRequest 2 text string nullable
-field SendLineRequest 3 files string list
-field VisitorReceipt 1 case_id case
+field SendMessageRequest 1 idempotency_key string nullable
+field SendMessageRequest 2 text string nullable
+field SendMessageRequest 3 attachments string list
+field VisitorReceipt 1 id case
 field VisitorReceipt 2 version uint64
 field VisitorReceipt 3 token string nullable
 field VisitorReceipt 4 suspended bool
@@ -1940,13 +1940,13 @@ method /casecluster.v1.Backups/Verify BackupRequest BackupStatus public
 method /casecluster.v1.Backups/CheckRescueFile RescueFileRequest BackupStatus public
 method /casecluster.v1.Backups/Stop BackupRequest BackupStatus public
 method /casecluster.v1.Backups/Open OpenRequest OpenResponse public
-method /casecluster.v1.Directory/PutPrincipal PutPrincipalRequest DirectoryReceipt public
-method /casecluster.v1.Directory/RemovePrincipal NameRequest DirectoryReceipt public
-method /casecluster.v1.Directory/ListPrincipals ListDirectoryRequest ListPrincipalsResponse public
+method /casecluster.v1.Directory/PutUser PutUserRequest DirectoryReceipt public
+method /casecluster.v1.Directory/RemoveUser NameRequest DirectoryReceipt public
+method /casecluster.v1.Directory/ListUsers ListDirectoryRequest ListUsersResponse public
 method /casecluster.v1.Directory/SetPresence SetPresenceRequest DirectoryReceipt public
 method /casecluster.v1.Directory/SetPreferences SetPreferencesRequest DirectoryReceipt public
-method /casecluster.v1.Directory/Here HereRequest HereResponse internal
-method /casecluster.v1.Directory/Me MeRequest Principal public
+method /casecluster.v1.Directory/Heartbeat HeartbeatRequest HeartbeatResponse internal
+method /casecluster.v1.Directory/Me MeRequest User public
 method /casecluster.v1.Directory/PutTeam PutTeamRequest DirectoryReceipt public
 method /casecluster.v1.Directory/RemoveTeam NameRequest DirectoryReceipt public
 method /casecluster.v1.Directory/ListTeams ListDirectoryRequest ListTeamsResponse public
@@ -1971,15 +1971,15 @@ method /casecluster.v1.Directory/ListFields ListDirectoryRequest ListFieldsRespo
 method /casecluster.v1.Directory/PutBlockedSender PutBlockedSenderRequest DirectoryReceipt public
 method /casecluster.v1.Directory/RemoveBlockedSender NameRequest DirectoryReceipt public
 method /casecluster.v1.Directory/ListBlockedSenders ListDirectoryRequest ListBlockedSendersResponse public
-method /casecluster.v1.Directory/Board BoardRequest BoardResponse public
+method /casecluster.v1.Directory/GetDashboard GetDashboardRequest Dashboard public
 method /casecluster.v1.Directory/RevokeToken NameRequest DirectoryReceipt public
 method /casecluster.v1.Directory/RotateTokenKey RotateTokenKeyRequest DirectoryReceipt public
 method /casecluster.v1.Directory/SignIn SignInRequest SignInResponse internal
 method /casecluster.v1.Directory/SignOut SignOutRequest DirectoryReceipt internal
 method /casecluster.v1.Directory/Invite InviteRequest InviteResponse public
 method /casecluster.v1.Directory/ListTokens ListDirectoryRequest ListTokensResponse public
-method /casecluster.v1.Directory/Changes ChangesRequest ChangesResponse public
-method /casecluster.v1.Directory/VerifyChanges VerifyChangesRequest VerifyChangesResponse public
+method /casecluster.v1.Directory/ListAuditLog ListAuditLogRequest ListAuditLogResponse public
+method /casecluster.v1.Directory/VerifyAuditLog VerifyAuditLogRequest VerifyAuditLogResponse public
 method /casecluster.v1.Directory/Restore RestoreRequest DirectoryReceipt public
 method /casecluster.v1.Mailboxes/List ListDirectoryRequest ListMailboxesResponse public
 method /casecluster.v1.Mailboxes/Put PutMailboxRequest PutMailboxResponse public
@@ -1995,9 +1995,9 @@ method /casecluster.v1.Triggers/Put PutTriggerRequest DirectoryReceipt public
 method /casecluster.v1.Triggers/Remove NameRequest DirectoryReceipt public
 method /casecluster.v1.Triggers/Test TestTriggerRequest TestTriggerResponse public
 method /casecluster.v1.Customers/Get GetCustomerRequest CustomerResponse public
-method /casecluster.v1.Customers/Find FindCustomersRequest FindCustomersResponse public
+method /casecluster.v1.Customers/Search SearchCustomersRequest SearchCustomersResponse public
 method /casecluster.v1.Customers/List ListCustomersRequest ListCustomersResponse public
-method /casecluster.v1.Customers/Change ChangeCustomerRequest CustomerReceipt public
+method /casecluster.v1.Customers/Update UpdateCustomerRequest CustomerReceipt public
 method /casecluster.v1.Customers/Merge MergeCustomersRequest CustomerReceipt public
 method /casecluster.v1.Customers/UndoMerge UndoCustomerMergeRequest CustomerReceipt public
 method /casecluster.v1.Customers/Export ExportCustomerRequest CustomerExport public
@@ -2021,19 +2021,19 @@ method /casecluster.v1.Cases/Count CountRequest CountResponse public
 method /casecluster.v1.Cases/Desk DeskRequest DeskResponse internal
 method /casecluster.v1.Cases/Report ReportRequest CaseReport public
 method /casecluster.v1.Cases/ReportCases ReportCasesRequest ReportCasesResponse public
-method /casecluster.v1.Cases/History HistoryRequest HistoryResponse public
-method /casecluster.v1.Cases/Look GetRequest LookersResponse internal
+method /casecluster.v1.Cases/ListEntries ListEntriesRequest ListEntriesResponse public
+method /casecluster.v1.Cases/View GetRequest Viewers internal
 method /casecluster.v1.Cases/MarkSeen MarkSeenRequest ChatResponse internal
 method /casecluster.v1.Cases/Typing GetRequest ChatResponse internal
 method /casecluster.v1.Cases/Mentionable MentionableRequest MentionableResponse internal
 method /casecluster.v1.Cases/ReadMention ReadMentionRequest ReadMentionResponse public
 method /casecluster.v1.Cases/PreviewRedaction PreviewRedactionRequest RedactionPreview public
-method /casecluster.v1.Cases/Verify VerifyRequest VerifyResponse public
-method /casecluster.v1.Cases/GetRaw GetRawRequest GetRawResponse public
-method /casecluster.v1.Cases/Upload UploadRequest UploadResponse public
-method /casecluster.v1.Cases/GetFile GetFileRequest GetFileResponse public
-method /casecluster.v1.Cases/Mails MailsRequest MailsResponse public
-method /casecluster.v1.Cases/RetryMails RetryMailsRequest RetryMailsResponse public
+method /casecluster.v1.Cases/VerifyAuditLog VerifyCaseAuditLogRequest VerifyCaseAuditLogResponse public
+method /casecluster.v1.Cases/GetOriginalEmail GetOriginalEmailRequest GetOriginalEmailResponse public
+method /casecluster.v1.Cases/UploadAttachment UploadAttachmentRequest UploadAttachmentResponse public
+method /casecluster.v1.Cases/GetAttachment GetAttachmentRequest GetAttachmentResponse public
+method /casecluster.v1.Cases/ListOutbox ListOutboxRequest ListOutboxResponse public
+method /casecluster.v1.Cases/RetryOutbox RetryOutboxRequest RetryOutboxResponse public
 method /casecluster.v1.Cases/PreviewEmail PreviewEmailRequest EmailPreview public
 method /casecluster.v1.Access/Welcome WelcomeRequest WelcomeResponse internal
 method /casecluster.v1.Access/SetUp SetUpRequest SignInToken internal
@@ -2053,35 +2053,35 @@ method /casecluster.v1.Cluster/Status StatusRequest StatusResponse public
 method /casecluster.v1.Cluster/GetSettings GetSettingsRequest GetSettingsResponse public
 method /casecluster.v1.Cluster/SetSetting SetSettingRequest SetSettingResponse public
 method /casecluster.v1.Cluster/SetSettings SetSettingsRequest GetSettingsResponse public
-method /casecluster.v1.Cluster/Nights NightsRequest NightsResponse public
+method /casecluster.v1.Cluster/ListArchiveRuns ListArchiveRunsRequest ListArchiveRunsResponse public
 method /casecluster.v1.Cluster/Checksums ChecksumsRequest ChecksumsResponse public
 method /casecluster.v1.Cluster/VerifyReplicas VerifyReplicasRequest VerifyReplicasResponse public
 method /casecluster.v1.Cluster/DrainNode DrainNodeRequest DrainNodeResponse public
 method /casecluster.v1.Cluster/DecommissionNode DecommissionRequest DecommissionResponse public
 method /casecluster.v1.Cluster/ReadmitNode ReadmitRequest DecommissionResponse public
 method /casecluster.v1.Cluster/Load LoadRequest LoadResponse public
-method /casecluster.v1.Cluster/JudgeClock JudgeClockRequest JudgeClockResponse public
+method /casecluster.v1.Cluster/ConfirmClock ConfirmClockRequest ConfirmClockResponse public
 method /casecluster.v1.Cluster/Upgrade UpgradeRequest UpgradeResponse public
-method /casecluster.v1.Help/List ListPublicArticlesRequest PublicArticles public
-method /casecluster.v1.Help/Search SearchPublicArticlesRequest PublicArticles public
-method /casecluster.v1.Help/Read ReadPublicArticleRequest PublicArticles public
-method /casecluster.v1.Help/GetLogo GetLogoRequest Logo public
+method /casecluster.v1.HelpCenter/List ListPublicArticlesRequest PublicArticles public
+method /casecluster.v1.HelpCenter/Search SearchPublicArticlesRequest PublicArticles public
+method /casecluster.v1.HelpCenter/Read ReadPublicArticleRequest PublicArticles public
+method /casecluster.v1.HelpCenter/GetLogo GetLogoRequest Logo public
 method /casecluster.v1.Intake/Submit SubmitRequest SubmitResponse public
-method /casecluster.v1.Intake/Refused RefusedRequest RefusedResponse public
+method /casecluster.v1.Intake/ListRejected ListRejectedRequest ListRejectedResponse public
 method /casecluster.v1.Intake/AddSamples SamplesRequest SamplesResponse internal
 method /casecluster.v1.Intake/ListSamples ListSamplesRequest SamplesResponse internal
 method /casecluster.v1.Intake/RemoveSamples SamplesRequest SamplesResponse internal
-method /casecluster.v1.Knowledge/Get GetArticleRequest Article public
-method /casecluster.v1.Knowledge/List ListArticlesRequest ListArticlesResponse public
-method /casecluster.v1.Knowledge/Versions ArticleVersionsRequest ArticleVersionsResponse public
-method /casecluster.v1.Knowledge/Put PutArticleRequest ArticleReceipt public
-method /casecluster.v1.Knowledge/AddQuestion AddQuestionRequest ArticleReceipt public
-method /casecluster.v1.Knowledge/Remove NameRequest DirectoryReceipt public
-method /casecluster.v1.Visitors/Describe DescribeWidgetRequest WidgetFacts public
+method /casecluster.v1.Articles/Get GetArticleRequest Article public
+method /casecluster.v1.Articles/List ListArticlesRequest ListArticlesResponse public
+method /casecluster.v1.Articles/Versions ArticleVersionsRequest ArticleVersionsResponse public
+method /casecluster.v1.Articles/Put PutArticleRequest ArticleReceipt public
+method /casecluster.v1.Articles/AddQuestion AddQuestionRequest ArticleReceipt public
+method /casecluster.v1.Articles/Remove NameRequest DirectoryReceipt public
+method /casecluster.v1.Visitors/Describe DescribeWidgetRequest WidgetInfo public
 method /casecluster.v1.Visitors/Buttons WidgetButtonsRequest WidgetButtons internal
-method /casecluster.v1.Visitors/Begin BeginRequest VisitorReceipt public
-method /casecluster.v1.Visitors/PrepareUploads BeginRequest UploadPermit public
-method /casecluster.v1.Visitors/Send SendLineRequest VisitorReceipt public
+method /casecluster.v1.Visitors/Start StartRequest VisitorReceipt public
+method /casecluster.v1.Visitors/PrepareUploads StartRequest UploadPermit public
+method /casecluster.v1.Visitors/Send SendMessageRequest VisitorReceipt public
 method /casecluster.v1.Visitors/Resume ResumeChatRequest VisitorReceipt public
 method /casecluster.v1.Visitors/End EndChatRequest EndChatResponse public
 method /grpc.health.v1.Health/Check grpc.health.v1.HealthCheckRequest grpc.health.v1.HealthCheckResponse public

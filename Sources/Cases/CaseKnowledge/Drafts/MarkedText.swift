@@ -26,7 +26,7 @@ package struct MarkedText: Equatable, Sendable {
     /// With `hasCitations`, `[2]` cites the second source. Without, it is a number.
     package init(_ text: String, sources: [String], hasCitations: Bool) {
         var known = Set<String>()
-        for fact in sources.lazy.flatMap({ Facts.all(in: Array($0.unicodeScalars)) }) {
+        for fact in sources.lazy.flatMap({ FactExtractor.all(in: Array($0.unicodeScalars)) }) {
             known.formUnion([fact.key] + fact.implied)
         }
         let scalars = Array(text.unicodeScalars)
@@ -68,7 +68,7 @@ package struct MarkedText: Equatable, Sendable {
             plain += piece
         }
         var start = 0
-        for fact in Facts.all(in: text) where !known.contains(fact.key) {
+        for fact in FactExtractor.all(in: text) where !known.contains(fact.key) {
             add(start..<fact.range.lowerBound, nil)
             add(fact.range, .unsupported)
             start = fact.range.upperBound

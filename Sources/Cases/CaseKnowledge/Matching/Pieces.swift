@@ -18,7 +18,7 @@ struct Pieces {
     init(_ texts: [Substring]) {
         // A letter has at least one byte, and ends at most three pieces, or two and a pair.
         let capacity = texts.reduce(0) { $0 + 3 * $1.utf8.count + 4 }
-        var cutter = Cutter(capacity: capacity)
+        var cutter = PieceCounter(capacity: capacity)
         defer { cutter.deallocate() }
         for (number, text) in texts.enumerated() {
             var scalars = text.unicodeScalars.makeIterator()
@@ -34,7 +34,7 @@ struct Pieces {
 
 /// Counts pieces in a hash table. It uses pointers because it runs for each letter of 8 MB, also in
 /// debug builds.
-private struct Cutter {
+private struct PieceCounter {
     private static var factor: UInt64 { 0x9E37_79B9_7F4A_7C15 }
 
     let hashes: UnsafeMutablePointer<UInt32>

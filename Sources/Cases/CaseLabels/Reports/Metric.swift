@@ -17,7 +17,7 @@ package enum Metric: String, CaseIterable, Sendable {
     case slaMet = "sla_met_percent"
     case csat = "csat_percent"
     case rating = "average_rating"
-    case surveys, unassigned, open, pending, backlog, replies
+    case ratingCount, unassigned, open, pending, backlog, replies
     case missedCalls = "missed_calls"
     case slaMissed = "sla_missed"
     case reviews
@@ -70,7 +70,7 @@ package enum Metric: String, CaseIterable, Sendable {
         case .firstContact: .firstContact
         case .slaMet: .slaTargets
         case .slaMissed: .slaMissed
-        case .csat, .rating, .surveys: .ratings
+        case .csat, .rating, .ratingCount: .ratings
         case .unassigned: .unassigned
         case .open: .open
         case .pending: .pending
@@ -82,7 +82,7 @@ package enum Metric: String, CaseIterable, Sendable {
     }
 
     /// Returns nil for a time or a share of no cases, which is not the same as zero.
-    package func value(in row: Statistics) -> Double? {
+    package func value(in row: Metrics) -> Double? {
         func ratio(_ part: UInt64, _ whole: UInt64, times factor: Double = 100) -> Double? {
             whole == 0 ? nil : Double(part) * factor / Double(whole)
         }
@@ -93,39 +93,39 @@ package enum Metric: String, CaseIterable, Sendable {
         // A new case has no agent yet, nor has a missed call, and a reply has no tag.
         case .created, .missedCalls: row.agent.isEmpty ? Double(row[list]) : nil
         case .replies: row.tag.isEmpty ? Double(row[list]) : nil
-        case .resolved, .closed, .reopened, .resolvedByAI, .surveys, .slaMissed, .reviews,
+        case .resolved, .closed, .reopened, .resolvedByAI, .ratingCount, .slaMissed, .reviews,
             .unassigned, .open, .pending, .backlog:
             Double(row[list])
-        case .firstContact: ratio(row.solvedAtOnce, row.resolved)
-        case .responseAverage: seconds(row.firstAnswer, \.averageMs)
-        case .responseMedian: seconds(row.firstAnswer, \.medianMs)
-        case .responseP90: seconds(row.firstAnswer, \.p90Ms)
-        case .resolutionAverage: seconds(row.solution, \.averageMs)
-        case .resolutionMedian: seconds(row.solution, \.medianMs)
-        case .resolutionP90: seconds(row.solution, \.p90Ms)
-        case .slaMet: ratio(row.inTime, row.promised)
-        case .csat: ratio(row.satisfied, row.surveys)
-        case .rating: ratio(row.ratings, row.surveys, times: 1)
-        case .review: ratio(row.reviewRatings, row.reviews, times: 1)
-        case .responseBusinessAverage: seconds(row.firstAnswerBusiness, \.averageMs)
-        case .responseBusinessMedian: seconds(row.firstAnswerBusiness, \.medianMs)
-        case .responseBusinessP90: seconds(row.firstAnswerBusiness, \.p90Ms)
-        case .resolutionBusinessAverage: seconds(row.solutionBusiness, \.averageMs)
-        case .resolutionBusinessMedian: seconds(row.solutionBusiness, \.medianMs)
-        case .resolutionBusinessP90: seconds(row.solutionBusiness, \.p90Ms)
+        case .firstContact: ratio(row.firstContactResolutions, row.resolved)
+        case .responseAverage: seconds(row.firstResponseTime, \.averageMs)
+        case .responseMedian: seconds(row.firstResponseTime, \.medianMs)
+        case .responseP90: seconds(row.firstResponseTime, \.p90Ms)
+        case .resolutionAverage: seconds(row.resolutionTime, \.averageMs)
+        case .resolutionMedian: seconds(row.resolutionTime, \.medianMs)
+        case .resolutionP90: seconds(row.resolutionTime, \.p90Ms)
+        case .slaMet: ratio(row.slaMet, row.slaTargets)
+        case .csat: ratio(row.satisfied, row.ratingCount)
+        case .rating: ratio(row.ratingSum, row.ratingCount, times: 1)
+        case .review: ratio(row.reviewRatingSum, row.reviews, times: 1)
+        case .responseBusinessAverage: seconds(row.firstResponseBusinessTime, \.averageMs)
+        case .responseBusinessMedian: seconds(row.firstResponseBusinessTime, \.medianMs)
+        case .responseBusinessP90: seconds(row.firstResponseBusinessTime, \.p90Ms)
+        case .resolutionBusinessAverage: seconds(row.resolutionBusinessTime, \.averageMs)
+        case .resolutionBusinessMedian: seconds(row.resolutionBusinessTime, \.medianMs)
+        case .resolutionBusinessP90: seconds(row.resolutionBusinessTime, \.p90Ms)
         }
     }
 
-    package func text(in row: Statistics, _ t: Language) -> String { unit.text(value(in: row), t) }
+    package func text(in row: Metrics, _ t: Language) -> String { unit.text(value(in: row), t) }
 
     /// Sorts rows by this metric, highest first. Rows without a value come last, in their order.
-    package func ranking(_ rows: [Statistics]) -> [Statistics] {
+    package func ranking(_ rows: [Metrics]) -> [Metrics] {
         rows.sorted { value(in: $0) ?? -1 > value(in: $1) ?? -1 }
     }
 
     package func title(_ t: Language) -> String {
         switch self {
-        case .created, .resolved, .closed, .reopened, .resolvedByAI, .firstContact, .surveys,
+        case .created, .resolved, .closed, .reopened, .resolvedByAI, .firstContact, .ratingCount,
             .unassigned, .open, .pending, .backlog, .replies, .missedCalls, .slaMissed, .reviews:
             list.title(t)
         case .responseAverage: t("Average first response")
@@ -176,7 +176,7 @@ package enum Metric: String, CaseIterable, Sendable {
         case .backlog: t("Unassigned, open, pending and parked cases at the end of the period.")
         case .replies: t("Messages that people sent to customers, also each line of a chat.")
         case .missedCalls: t("Incoming phone calls that ended unanswered.")
-        case .review: t("The average of the cases' latest reviews, counted for their owners.")
+        case .review: t("The average of the cases' latest reviews, counted for their assignees.")
         case .responseBusinessAverage, .resolutionBusinessAverage:
             t("The part of that time in which the case's queue was open.")
         default: nil
@@ -188,7 +188,7 @@ extension CaseReport {
     /// Names the agent and the tag of a request's filters in each row, so that a count that they
     /// don't have is left out.
     package func attributed(to request: ReportRequest) -> CaseReport {
-        func named(_ row: Statistics) -> Statistics {
+        func named(_ row: Metrics) -> Metrics {
             var row = row
             if !request.agent.isEmpty { row.agent = request.agent }
             if !request.tag.isEmpty { row.tag = request.tag }

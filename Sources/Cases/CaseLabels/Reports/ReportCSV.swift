@@ -6,12 +6,12 @@ package enum ReportCSV {
     /// A column that names a row.
     package struct Key {
         package let name: String
-        package let text: (Statistics) -> String
+        package let text: (Metrics) -> String
 
         package static var day: Key { Key(name: "day") { $0.day } }
         package static var hour: Key { Key(name: "hour") { "\($0.hour)" } }
 
-        package static func group(_ dimension: StatisticsDimension) -> Key {
+        package static func group(_ dimension: Dimension) -> Key {
             Key(name: dimension.label) { $0.name(in: dimension) }
         }
 
@@ -22,7 +22,7 @@ package enum ReportCSV {
     }
 
     package static func table(
-        _ rows: [Statistics],
+        _ rows: [Metrics],
         keys: [Key],
         metrics: [Metric] = Metric.allCases
     ) -> String {
@@ -54,7 +54,7 @@ package enum ReportCSV {
             MetricUnit.seconds.plain(milliseconds.map { Double($0) / 1_000 })
         }
         let rows = cases.map { line -> [String] in
-            let number = line.caseID == nil ? "" : line.number.digits
+            let number = line.id == nil ? "" : line.number.digits
             let status = line.isErased ? "erased" : line.status?.label ?? ""
             let met = line.target == nil ? "" : line.isMet ? "yes" : "no"
             let rating = line.rating == 0 ? "" : String(line.rating)
@@ -90,9 +90,9 @@ package enum ReportCSV {
     }
 }
 
-extension Statistics {
+extension Metrics {
     /// The name of the row's group. Empty for cases without an agent.
-    package func name(in dimension: StatisticsDimension) -> String {
+    package func name(in dimension: Dimension) -> String {
         switch dimension {
         case .queue: queue
         case .team: team

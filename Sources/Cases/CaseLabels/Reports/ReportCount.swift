@@ -2,7 +2,7 @@ import CaseAPI
 import FoundationEssentials
 import Translations
 
-extension Statistics {
+extension Metrics {
     /// Returns one of the counts, which is also the length of its list.
     package subscript(count: ReportCount) -> UInt64 {
         switch count {
@@ -11,22 +11,22 @@ extension Statistics {
         case .closed: closed
         case .reopened: reopened
         case .resolvedByAI: resolvedByAI
-        case .firstContact: solvedAtOnce
-        case .firstResponses: firstAnswer.count
-        case .noReplyNeeded: thanks
-        case .slaTargets: promised
-        case .slaMet: inTime
-        case .slaMissed: promised - min(promised, inTime)
-        case .ratings: surveys
+        case .firstContact: firstContactResolutions
+        case .firstResponses: firstResponseTime.count
+        case .noReplyNeeded: noReplyNeeded
+        case .slaTargets: slaTargets
+        case .slaMet: self.slaMet
+        case .slaMissed: slaTargets - min(slaTargets, self.slaMet)
+        case .ratings: ratingCount
         case .satisfied: satisfied
-        case .dissatisfied: surveys - min(surveys, satisfied)
+        case .dissatisfied: ratingCount - min(ratingCount, satisfied)
         case .replies: replies
         case .missedCalls: missedCalls
         case .reviews: reviews
-        case .unassigned: waiting
+        case .unassigned: unassigned
         case .open: open
         case .pending: pending
-        case .backlog: waiting + open + pending
+        case .backlog: unassigned + open + pending
         }
     }
 }
@@ -64,16 +64,16 @@ extension CountedCase {
     /// cluster's time zone, as a report gives it.
     package init(_ record: Case, at milliseconds: Int64, zone: String) {
         self.init()
-        (caseID, number) = (record.id, record.number)
+        (id, number) = (record.id, record.number)
         (title, status) = (record.title, record.status)
-        let names = [record.requester.name, record.requester.address, record.requester.phone]
+        let names = [record.requester.name, record.requester.email, record.requester.phone]
         customer = names.first { !$0.isEmpty } ?? ""
-        atMs = milliseconds
+        countedAtMs = milliseconds
         let date = Date(timeIntervalSince1970: Double(milliseconds / 1_000))
         let clock: TimeZone = TimeZone(identifier: zone) ?? .gmt
         let text = Date.ISO8601FormatStyle(timeZone: clock).format(date)
         localTime = "\(text.prefix(10)) \(text.dropFirst(11).prefix(5))"
         (queue, team) = (record.queue, record.team)
-        (agent, channel) = (record.owner, record.channel)
+        (agent, channel) = (record.assignee, record.channel)
     }
 }

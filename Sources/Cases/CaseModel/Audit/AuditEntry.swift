@@ -8,13 +8,13 @@ extension SaltedActor {
 
     /// The actor's name in the audit entry. Customers appear as a salted digest; staff, programs
     /// and channels use their ID.
-    package func name(as role: Role) -> PrincipalID {
+    package func name(as role: Role) -> UserID {
         guard role == .requester else { return id }
         var writer = ByteWriter(reserving: 64)
         writer.write(salt)
         writer.write(id.rawValue)
         let digest = SHA256Digest(hashing: writer.bytes).bytes.prefix(Self.digestBytes)
-        return PrincipalID("customer:" + Hex.encode(digest))
+        return UserID("customer:" + Hex.encode(digest))
     }
 
     /// The length of the hash that replaces a customer's ID in audit entries. It is long enough to
@@ -34,9 +34,9 @@ extension CaseOutline {
     package init(_ record: borrowing CaseRecord) {
         self.init(
             status: record.status,
-            owner: record.owner,
-            ownerRole: record.ownerRole,
-            ownershipVersion: record.ownershipVersion,
+            assignee: record.assignee,
+            assigneeRole: record.assigneeRole,
+            assignmentVersion: record.assignmentVersion,
             queue: record.queue,
             team: record.team,
             isWithdrawn: record.isWithdrawn,
@@ -47,7 +47,7 @@ extension CaseOutline {
             escalationTarget: record.escalation?.target,
             alsoFor: record.alsoFor,
             movedBy: record.moved?.by,
-            needsHelpSince: record.needsHelpSince,
+            alertedSince: record.alertedSince,
             isLiveChat: record.isLiveChat,
             ringsUntil: record.ringsUntil
         )

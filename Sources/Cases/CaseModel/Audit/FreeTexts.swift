@@ -65,11 +65,11 @@ extension CaseEvent {
             else { break }
             let kind: FreeTextKind = name == FieldName.title ? .title : .other
             self = .fieldChanged(name: name, from: changed(from, kind), to: changed(to, kind))
-        case .surveySubmitted(var survey):
+        case .rated(var survey):
             change(.other, &survey.text)
-            self = .surveySubmitted(survey)
+            self = .rated(survey)
         case .reviewed(var review):
-            change(.other, &review.remarks)
+            change(.other, &review.comment)
             self = .reviewed(review)
         case .deliveryEnded(var report):
             change(.other, &report.failure)
@@ -81,8 +81,8 @@ extension CaseEvent {
             change(.other, &caller.titles.callBack)
             call.caller = caller
             self = .callChanged(call)
-        case .ownerChanged, .queueChanged, .assignedFrom, .declined, .resolved, .reopened,
-            .tagChanged, .linked, .erased, .serviceLevel, .calledForHelp, .helped, .senderMarked,
+        case .assigneeChanged, .queueChanged, .assignedFrom, .declined, .resolved, .reopened,
+            .tagChanged, .linked, .erased, .sla, .supervisorAlerted, .alertDismissed, .senderMarked,
             .repliesUnseen, .triggered, .mergedInto, .mergeUndone, .mergeReceived, .mergeUnlinked,
             .redacted, .replyHeld, .scheduleEnded:
             break
@@ -112,9 +112,9 @@ extension CaseRecord {
         change(.other, &requester.name)
         for index in fields.indices { change(.other, &fields[index].value) }
         channelInfo.changeDetails(change)
-        let (comment, remarks) = (visit(survey?.text), visit(review?.remarks))
-        survey?.text = comment
-        review?.remarks = remarks
+        let (comment, remarks) = (visit(satisfactionRating?.text), visit(review?.comment))
+        satisfactionRating?.text = comment
+        review?.comment = remarks
         let (plain, callBack) = (visit(calls?.titles.plain), visit(calls?.titles.callBack))
         calls?.titles.plain = plain
         calls?.titles.callBack = callBack
@@ -139,7 +139,7 @@ extension PendingReason {
 
 /// The details that rules read. This is a denylist, so new details can be redacted by default.
 private let fixedDetails: Set<String> = Interaction.envelopeNames.subtracting(["from-name"]).union([
-    "folded", CaseRecord.answersTo, Interaction.forwardedFrom, Interaction.mentioned,
+    "folded", CaseRecord.replyTo, Interaction.forwardedFrom, Interaction.mentioned,
     Interaction.notMentioned, Interaction.redactedLines,
 ])
 

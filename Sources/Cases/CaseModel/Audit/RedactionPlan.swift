@@ -98,7 +98,7 @@ package struct RedactionPlan: Sendable {
         removedFiles = files
         title = Self.title(from: item.event, text: text, in: row)
         redaction.clearsTitle = title?.hasSameBytes(as: record.title) == true
-        redaction.clearsPreview = record.lastMessage?.at == row.head.at
+        redaction.clearsPreview = record.lastMessage?.createdAt == row.head.at
     }
 
     /// Plans the removal of words. `salt` is that of the redacting command.
@@ -120,10 +120,10 @@ package struct RedactionPlan: Sendable {
             switch item.event {
             case .created(let new) where !new.title.isEmpty:
                 let isSubject =
-                    item.event == event && !row.head.role.isStaff && new.channel != .call
+                    item.event == event && !row.head.role.isStaff && new.channel != .phone
                 let isLine = new.title.hasSameBytes(as: LastMessageRecord.firstLine(text))
                 if isSubject || isLine { return new.title }
-            case .fieldChanged(FieldName.title, _, let new) where row.head.action == .comment:
+            case .fieldChanged(FieldName.title, _, let new) where row.head.action == .reply:
                 return new
             default: break
             }

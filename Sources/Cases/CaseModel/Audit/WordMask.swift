@@ -20,7 +20,7 @@ struct WordMask: Sendable {
         var (copy, texts) = (record, [[UInt8]]())
         copy.changeFreeTexts { _, text in texts.append(Array(text.utf8)) }
         places = Dictionary(words.entries.map { ($0.entry, $0) }) { first, _ in first }
-        previewAt = record.lastMessage?.at
+        previewAt = record.lastMessage?.createdAt
         isPreviewMarkdown = record.lastMessage?.isMarkdown == true
         oldTexts = texts
         newTexts = texts

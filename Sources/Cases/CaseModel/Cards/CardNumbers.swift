@@ -118,13 +118,13 @@ private struct VisibleText {
     private static let invisible: UInt8 = 0
     private static let referenceBytesMax = 10
     private static let marksMax = 4
-    private static let inlineTags: ShortWords = [
+    private static let inlineTags: PackedWords = [
         "a", "b", "em", "font", "i", "span", "strong", "u", "wbr",
     ]
-    private static let cells: ShortWords = ["td", "th"]
-    private static let spaces: ShortWords = ["nbsp", "ensp", "emsp", "thinsp"]
-    private static let dashes: ShortWords = ["ndash", "mdash", "minus", "hyphen"]
-    private static let joiners: ShortWords = ["shy", "zwj", "zwnj"]
+    private static let cells: PackedWords = ["td", "th"]
+    private static let spaces: PackedWords = ["nbsp", "ensp", "emsp", "thinsp"]
+    private static let dashes: PackedWords = ["ndash", "mdash", "minus", "hyphen"]
+    private static let joiners: PackedWords = ["shy", "zwj", "zwnj"]
 
     let bytes: UnsafePointer<UInt8>
     let count: Int
@@ -253,7 +253,7 @@ private struct VisibleText {
         return scalar <= 32 || scalar == 45 ? UInt8(scalar) : Self.character(scalar)
     }
 
-    /// The bytes in lower case, packed as in `ShortWords`.
+    /// The bytes in lower case, packed as in `PackedWords`.
     private func word(_ range: Range<Int>) -> UInt64 {
         var (index, word) = (range.lowerBound, UInt64(0))
         while index < range.upperBound {

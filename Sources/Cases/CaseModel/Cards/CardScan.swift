@@ -13,44 +13,44 @@ struct CardScan {
     private static let labelDistanceMax = 24
 
     /// The words for a card. They may end a compound, as in "Kreditkarte".
-    private static let cardWords: ShortWords = [
+    private static let cardWords: PackedWords = [
         "card", "kort", "kortti", "kortin", "kortilla", "karte", "karta", "karty", "kaart", "carte",
         "carta", "cartao", "tarjeta",
     ]
     /// These count only as whole words: "redovisa" and "Lovisa" are no cards.
-    private static let wholeCardWords: ShortWords = [
+    private static let wholeCardWords: PackedWords = [
         "visa", "amex", "american", "maestro", "diners", "cvv", "cvc", "exp", "expiry", "expires",
     ]
     /// The words that name a number as something else. Of a longer word, eight letters count.
-    private static let otherLabels: ShortWords = [
+    private static let otherLabels: PackedWords = [
         "ocr", "kid", "viite", "ref", "reference", "referens", "referenz", "tracking", "kolli",
         "imei", "serial",
     ]
     /// These are labels too, but also that which a card pays for.
-    private static let purchases: ShortWords = [
+    private static let purchases: PackedWords = [
         "order", "invoice", "faktura", "rechnung", "bestell",
     ]
     /// Either kind of word may go on with one of these, as in "kortet" and "Kartennummer".
-    private static let wordEndings: ShortWords = [
+    private static let wordEndings: PackedWords = [
         "", "s", "et", "no", "nr", "num", "number", "nummer", "numret", "nnummer", "snummer",
         "numero",
     ]
     /// These may stand between a label and its number. The Swedish "är" reads as "r".
-    private static let fillers: ShortWords = [
+    private static let fillers: PackedWords = [
         "no", "nr", "number", "nummer", "numret", "id", "is", "ist", "er", "r",
     ]
-    private static let codeLabels: ShortWords = [
+    private static let codeLabels: PackedWords = [
         "cvv", "cvc", "cvn", "ccv", "csc", "cid", "cv", "security",
     ]
     /// Endings of words that also label other numbers. They count only before a code of the card's
     /// own length.
-    private static let looseLabels: ShortWords = [
+    private static let looseLabels: PackedWords = [
         "code", "kod", "kode", "koodi", "digo", "back", "fnummer",
     ]
-    private static let expiryWords: ShortWords = [
+    private static let expiryWords: PackedWords = [
         "exp", "expiry", "expires", "date", "valid", "thru",
     ]
-    private static let currencies: ShortWords = [
+    private static let currencies: PackedWords = [
         "kr", "sek", "nok", "dkk", "eur", "euro", "usd", "gbp",
     ]
 
@@ -235,7 +235,7 @@ struct CardScan {
     }
 
     /// Whether the letters end in one of `words`, or in one of them and one of `wordEndings`.
-    private func isWord(_ letters: Range<Int>, of words: ShortWords) -> Bool {
+    private func isWord(_ letters: Range<Int>, of words: PackedWords) -> Bool {
         var (index, packed) = (letters.lowerBound, UInt64(0))
         while index < letters.upperBound {
             (index, packed) = (index &+ 1, packed &<< 8 | UInt64(text[index]))
@@ -345,7 +345,7 @@ struct CardScan {
         return index == word.utf8CodeUnitCount
     }
 
-    /// The letters at `start`, at most `labelDistanceMax`, packed as in `ShortWords`.
+    /// The letters at `start`, at most `labelDistanceMax`, packed as in `PackedWords`.
     private func word(at start: Int) -> (packed: UInt64, end: Int) {
         var (packed, end) = (UInt64(0), start)
         while end < start + Self.labelDistanceMax, isLetter(end) {

@@ -11,10 +11,10 @@ package protocol MaskedRequest: ProtoMessage {
 extension CreateRequest: MaskedRequest {
     package mutating func restoreIdentities(from given: Self) {
         if let given = given.requester {
-            if given.principal.rawValue.isIdentity { requester?.principal = given.principal }
-            requester?.address.restore(given.address)
+            if given.identity.rawValue.isIdentity { requester?.identity = given.identity }
+            requester?.email.restore(given.email)
         }
-        copyTo.restore(given.copyTo)
+        cc.restore(given.cc)
         bcc.restore(given.bcc)
         externalID = given.externalID
     }
@@ -22,12 +22,12 @@ extension CreateRequest: MaskedRequest {
 
 extension ExecuteRequest: MaskedRequest {
     package mutating func restoreIdentities(from given: Self) {
-        copyTo.restore(given.copyTo)
+        cc.restore(given.cc)
         bcc.restore(given.bcc)
-        without.restore(given.without)
+        removeCc.restore(given.removeCc)
         switch (action, given.action) {
         case (.update(var update)?, .update(let given)?):
-            if let address = given.requesterAddress { update.requesterAddress?.restore(address) }
+            if let address = given.requesterEmail { update.requesterEmail?.restore(address) }
             update.externalID = given.externalID
             action = .update(update)
         case (.forward(var forward)?, .forward(let given)?):
@@ -38,7 +38,7 @@ extension ExecuteRequest: MaskedRequest {
     }
 }
 
-extension ChangeCustomerRequest: MaskedRequest {
+extension UpdateCustomerRequest: MaskedRequest {
     package mutating func restoreIdentities(from given: Self) {
         customer.restore(given.customer)
         externalID = given.externalID
@@ -47,14 +47,14 @@ extension ChangeCustomerRequest: MaskedRequest {
     }
 }
 
-extension BeginRequest: MaskedRequest {
+extension StartRequest: MaskedRequest {
     package mutating func restoreIdentities(from given: Self) {
-        (key, identity) = (given.key, given.identity)
-        address.restore(given.address)
+        (idempotencyKey, identity) = (given.idempotencyKey, given.identity)
+        email.restore(given.email)
     }
 }
 
-extension SendLineRequest: MaskedRequest {
+extension SendMessageRequest: MaskedRequest {
     package mutating func restoreIdentities(from given: Self) {}
 }
 

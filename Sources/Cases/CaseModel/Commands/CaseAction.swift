@@ -4,7 +4,7 @@ extension CaseAction {
     /// The action's name in the transition table, the audit log and the protocol. Its raw value is
     /// the action's field number.
     package var name: ActionName {
-        if case .create(let new) = self, new.asOwner { return .createAsOwner }
+        if case .create(let new) = self, new.assignToMe { return .createAssigned }
         guard let name = ActionName(rawValue: fieldNumber) else {
             preconditionFailure("action \(fieldNumber) has no ActionName")
         }
@@ -16,9 +16,9 @@ extension CaseAction {
     /// The action's texts, each with the field name to report if that text is refused.
     var texts: [(field: TextField, text: String)] {
         switch self {
-        case .comment(let message), .automaticReply(let message): [(.text, message.text)]
+        case .reply(let message), .automaticReply(let message): [(.text, message.text)]
         case .note(let text), .release(let text): [(.note, text)]
-        case .draft(let text), .forward(_, let text, _), .scheduleReply(let text, _, _):
+        case .draft(let text), .forward(_, let text, _), .sendLater(let text, _, _):
             [(.text, text)]
         case .decline(let reason), .rejectSolution(let reason), .reopen(let reason),
             .delete(let reason), .erase(let reason), .park(let reason, _),
@@ -27,11 +27,11 @@ extension CaseAction {
             [(.reason, reason)]
         case .escalate(let reason, _, let summary): [(.reason, reason), (.summary, summary)]
         case .requestInfo(let question): [(.question, question)]
-        case .waitForExternal(let party, let reason): [(.party, party), (.reason, reason)]
-        case .proposeSolution(let note, let message): [(.note, note), (.message, message)]
+        case .waitOnThirdParty(let party, let reason): [(.party, party), (.reason, reason)]
+        case .resolve(let note, let message): [(.note, note), (.message, message)]
         case .close(let notes): [(.notes, notes)]
         case .attachInteraction(_, let text): [(.text, text)]
-        case .submitSurvey(let survey): [(.text, survey.text)]
+        case .rate(let survey): [(.text, survey.text)]
         case .deliveryFailed(let report): [(.reason, report.failure)]
         case .acceptSolution(let words): [(.text, words)]
         default: []

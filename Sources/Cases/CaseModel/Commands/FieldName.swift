@@ -7,7 +7,7 @@ package enum FieldName {
     /// The requester's name, as they give it.
     package static let requesterName = "requester.name"
     /// The requester's mail address for replies.
-    package static let requesterAddress = "requester.address"
+    package static let requesterEmail = "requester.address"
     /// The requester's phone number.
     package static let requesterPhone = "requester.phone"
     /// The verification of the customer. Events store the address as the value.

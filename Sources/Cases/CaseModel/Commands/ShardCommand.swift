@@ -9,19 +9,19 @@ extension Epoch: Comparable {
 }
 
 extension IdempotencyScope {
-    /// The prefix of channel principals, as in `channel:email`.
+    /// The prefix of channel users, as in `channel:email`.
     package static let channelPrefix = "channel:"
 
-    /// True if the principal is an intake channel, such as `channel:email`. The idempotency key is
+    /// True if the user is an intake channel, such as `channel:email`. The idempotency key is
     /// then the ID of an incoming mail, chat or call.
-    package var isContact: Bool { principal.rawValue.hasPrefix(Self.channelPrefix) }
+    package var isContact: Bool { user.rawValue.hasPrefix(Self.channelPrefix) }
 
-    /// The SHA-256 hash of `principal`, `method` and `key`, each prefixed with its length. It
+    /// The SHA-256 hash of `user`, `method` and `key`, each prefixed with its length. It
     /// identifies the request in the idempotency table. Its first 8 bytes also select the shard for
     /// a new case.
     package var digest: SHA256Digest {
         var writer = ByteWriter(reserving: 256)
-        writer.write(principal.rawValue)
+        writer.write(user.rawValue)
         writer.write(method)
         writer.write(key)
         return SHA256Digest(hashing: writer.bytes)

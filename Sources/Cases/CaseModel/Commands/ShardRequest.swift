@@ -35,13 +35,13 @@ extension ShardRequest<ProfileReceipt> {
 }
 
 /// The result of creating a case together with the claim of its contact.
-package enum ClaimedCreation: Hashable, Sendable {
+package enum DeduplicatedCreation: Hashable, Sendable {
     case created(CaseReceipt)
     /// The contact's key was registered earlier, so nothing was created.
     case alreadyClaimed
 }
 
-extension ShardRequest<ClaimedCreation> {
+extension ShardRequest<DeduplicatedCreation> {
     /// Runs a creation that has a `CaseCommand.claim`.
     package static func claimAndCreate(_ command: CaseCommand, _ scope: IdempotencyScope) -> Self {
         Self(command: .onCase(command, scope)) {
@@ -55,37 +55,36 @@ extension ShardRequest<ClaimedCreation> {
 }
 
 /// The registered key of an incoming email, chat or call.
-package struct ClaimedKey: Hashable, Sendable {
+package struct DeduplicationResult: Hashable, Sendable {
     /// The contact's case, or nil until one is recorded.
     package let caseID: CaseID?
 }
 
-extension ShardRequest<ClaimedKey> {
+extension ShardRequest<DeduplicationResult> {
     /// Registers a contact's key, unless it is known.
-    package static func claim(key: String, channel: PrincipalID, contentHash: SHA256Digest) -> Self
-    {
+    package static func claim(key: String, channel: UserID, contentHash: SHA256Digest) -> Self {
         Self(.claim(key: key, channel: channel, contentHash: contentHash))
     }
 
     /// Records a contact's case. The first case that is recorded stays.
-    package static func recordClaim(key: String, channel: PrincipalID, caseID: CaseID) -> Self {
+    package static func recordClaim(key: String, channel: UserID, caseID: CaseID) -> Self {
         Self(.recordClaim(key: key, channel: channel, caseID: caseID))
     }
 
     private init(_ command: ShardCommand) {
         self.init(command: command) {
-            if case .claimed(let id) = $0 { ClaimedKey(caseID: id) } else { nil }
+            if case .claimed(let id) = $0 { DeduplicationResult(caseID: id) } else { nil }
         }
     }
 }
 
 /// A shard's answer to a request for something that is limited.
-package enum Grant: Hashable, Sendable {
+package enum QuotaDecision: Hashable, Sendable {
     case granted
     case denied
 }
 
-extension ShardRequest<Grant> {
+extension ShardRequest<QuotaDecision> {
     /// Asks for the exclusive right to make this attempt to send an email.
     package static func beginDelivery(
         _ id: CaseID,
@@ -126,7 +125,7 @@ extension ShardRequest<Grant> {
     /// Ends a person's mention. Denied if they have none up to this entry.
     package static func readMention(
         _ id: CaseID,
-        by person: PrincipalID,
+        by person: UserID,
         through number: UInt64
     ) -> Self {
         Self(.readMention(id, by: person, through: number))
@@ -138,14 +137,14 @@ extension ShardRequest<Grant> {
 }
 
 /// The result of adding an email to the list of refused ones.
-package enum RefusedMailListing: Hashable, Sendable {
+package enum RejectedEmailResult: Hashable, Sendable {
     case added
     case duplicate
 }
 
-extension ShardRequest<RefusedMailListing> {
-    package static func refuseMail(key: String, _ mail: RefusedMailRecord) -> Self {
-        Self(counting: .refuseMail(key: key, mail)) { $0.count == 0 ? .duplicate : .added }
+extension ShardRequest<RejectedEmailResult> {
+    package static func refuseMail(key: String, _ mail: RejectedEmailRecord) -> Self {
+        Self(counting: .rejectEmail(key: key, mail)) { $0.count == 0 ? .duplicate : .added }
     }
 }
 

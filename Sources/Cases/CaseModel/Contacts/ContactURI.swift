@@ -66,10 +66,10 @@ package enum ContactURI {
         return "mailto:" + address[..<plus] + address[at...]
     }
 
-    /// Returns the name under which a principal counts toward limits. All plus addresses of one
-    /// mailbox share it, because they cost their owner nothing.
-    package static func quotaName(_ principal: String) -> String {
-        withoutTag(principal) ?? principal
+    /// Returns the name under which a user counts toward limits. All plus addresses of one
+    /// mailbox share it, because they cost their assignee nothing.
+    package static func quotaName(_ user: String) -> String {
+        withoutTag(user) ?? user
     }
 
     /// Returns the URI of a recipient. Depending on the channel, `text` is a mail address, a phone
@@ -77,7 +77,7 @@ package enum ContactURI {
     package static func recipient(_ text: String, on channel: CaseChannel) -> String? {
         switch channel {
         case .email: mail(stripped("mailto:", text).map { unpercented($0) ?? $0 } ?? text)
-        case .call: phone(text)
+        case .phone: phone(text)
         case .chat: widget(stripped("widget:", text).map { unpercented($0) ?? $0 } ?? text)
         case .api, .webForm: normalized(text)
         }

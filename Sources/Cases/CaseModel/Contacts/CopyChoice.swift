@@ -28,7 +28,7 @@ extension CaseCommand {
     /// Refuses Bcc addresses that would get nothing, so that the sender does not rely on them.
     func checkBlindCopies(of events: [CaseEvent]) throws(CaseRefusal) {
         // A scheduled reply has been checked as the reply that it becomes.
-        guard !copies.blind.isEmpty, action.name != .scheduleReply else { return }
+        guard !copies.blind.isEmpty, action.name != .sendLater else { return }
         guard actor.role.isPerson || actor.role == .integration,
             events.contains(where: { $0.isPublicText && $0.outgoingMail != nil })
         else { throw .invalid(field: "bcc", reason: "needs an agent's reply by email") }

@@ -23,7 +23,7 @@ extension Actor {
 extension CaseAction {
     /// True for a reply in which an integration hands in the customer's words.
     package var isFromCustomer: Bool {
-        if case .comment(let message) = self { message.isFromCustomer } else { false }
+        if case .reply(let message) = self { message.isFromCustomer } else { false }
     }
 }
 
@@ -37,13 +37,13 @@ extension CaseCommand {
         switch action {
         case .create:
             command.actor = Actor(id: actor.id, role: .intake, origin: actor.origin)
-        case .comment(var message):
+        case .reply(var message):
             guard message.isFromCustomer, let record, CaseMachine.maySee(actor, record) else {
                 return nil
             }
             message.isFromCustomer = false
-            command.action = .comment(message)
-            let customer = record.requester.principal
+            command.action = .reply(message)
+            let customer = record.requester.identity
             command.actor = Actor(id: customer, role: .requester, origin: actor.origin)
         default: return nil
         }

@@ -14,7 +14,7 @@ extension LiveChatRecord {
     package func state(ofReply number: UInt64) -> ReplyState {
         if number <= seenThrough { return .seen }
         if number <= emailedThrough { return .emailed }
-        return number <= missedThrough ? .noAddress : .sent
+        return number <= missedThrough ? .noEmail : .sent
     }
 }
 
@@ -51,7 +51,7 @@ extension CaseRecord {
         }
         guard var chat else { return }
         // The case waits for the customer only if a reply is the last thing that happened.
-        if case .statusChanged(_, _, let action, _) = event, action != .comment {
+        if case .statusChanged(_, _, let action, _) = event, action != .reply {
             chat.setsPending = false
         }
         if case .commentAdded = event { chat.setsPending = false }
@@ -83,7 +83,7 @@ extension CaseRecord {
         case .fieldChanged(FieldName.requesterSignedIn, _, _): chat.wasGuests = true
         case .fieldChanged(FieldName.chatEnded, _, _):
             (chat.isOver, chat.isEndedByVisitor) = (true, true)
-        case .fieldChanged(FieldName.requesterAddress, _, _):
+        case .fieldChanged(FieldName.requesterEmail, _, _):
             if chat.hasUnseenReply, mailAddress != nil { chat.emailAt = chat.emailAt ?? at }
         default: break
         }
@@ -102,12 +102,12 @@ extension CommandContext {
 
     /// The mark of a reply that goes to the widget.
     var chatReply: ChatReply {
-        let isOwners = actor.role.isPerson && (record.owner ?? actor.id) == actor.id
+        let isAssignees = actor.role.isPerson && (record.assignee ?? actor.id) == actor.id
         return ChatReply(
-            emailAt: at + (command.chat ?? ChatFacts()).emailDelay,
+            emailAt: at + (command.chat ?? ChatContext()).emailDelay,
             // The address may only have been typed, so the built-in AI agent's lines stay in the chat.
             mailDomain: actor.id == .assistant ? "" : command.mail?.domain ?? "",
-            setsPending: isOwners && asksForPending
+            setsPending: isAssignees && asksForPending
         )
     }
 
@@ -124,7 +124,7 @@ extension CommandContext {
         guard case .update(let update) = command.action else { return }
         let allowed = FieldUpdate(
             requesterName: update.requesterName,
-            requesterAddress: update.requesterAddress
+            requesterEmail: update.requesterEmail
         )
         guard update == allowed, record.isUnverified else {
             throw .invalid(
@@ -132,15 +132,15 @@ extension CommandContext {
                 reason: "a visitor who is not signed in can give a name and an address, no more"
             )
         }
-        guard let address = update.requesterAddress else { return }
+        guard let address = update.requesterEmail else { return }
         guard ContactURI.mail(address) != nil else {
-            throw .invalid(field: FieldName.requesterAddress, reason: "not a mail address")
+            throw .invalid(field: FieldName.requesterEmail, reason: "not a mail address")
         }
         // The link in an email opens the case for as long as its customer stays. With a second
-        // address, the owner of one would read what the owner of the other writes.
-        let old = record.requester.address
+        // address, the assignee of one would read what the assignee of the other writes.
+        let old = record.requester.email
         guard old.isEmpty || old.hasSameBytes(as: address) else {
-            throw .invalid(field: FieldName.requesterAddress, reason: "only staff can change it")
+            throw .invalid(field: FieldName.requesterEmail, reason: "only staff can change it")
         }
     }
 }

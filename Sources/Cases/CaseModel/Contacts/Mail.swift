@@ -1,6 +1,6 @@
 import Primitives
 
-extension MailFacts {
+extension MailContext {
     /// Builds the metadata of the outgoing mail for a history entry.
     func interaction(
         to address: String,
@@ -25,7 +25,7 @@ extension MailFacts {
 /// The signature is an HMAC with the cluster's secret, so verifying it needs no stored state. The
 /// case history stores the ID without the signature, so that users who read the history cannot
 /// forge a reply.
-package struct SentMail: Hashable, Sendable {
+package struct OutboundMessageID: Hashable, Sendable {
     /// The length of the signature in hexadecimal digits (80 bits).
     private static let markDigits = 20
 
@@ -96,7 +96,7 @@ package struct SentMail: Hashable, Sendable {
             let plus = returnAddress[..<at].lastIndex(of: "+")
         else { return nil }
         let id = String(returnAddress[returnAddress.index(after: plus)...])
-        return SentMail(messageID: id) == nil ? nil : id
+        return OutboundMessageID(messageID: id) == nil ? nil : id
     }
 
     /// Whether the ID has a signature, valid or not. Every ID that has left a cluster has one.
@@ -154,8 +154,8 @@ extension CaseRecord {
     /// The mail address for replies to the customer, or nil if none is known. Replies are sent by
     /// mail even if the case began as a call or chat.
     package var mailAddress: String? {
-        let wanted = channelInfo.first { $0.name == Self.answersTo }?.value
-        let address = wanted ?? requester.address
+        let wanted = channelInfo.first { $0.name == Self.replyTo }?.value
+        let address = wanted ?? requester.email
         return ContactURI.mail(address) != nil ? address : nil
     }
 
@@ -164,16 +164,16 @@ extension CaseRecord {
     /// name, or who writes through an integration, because the case's creator is assumed to know how
     /// to reach them.
     package var reachesCustomer: Bool {
-        let principal = requester.principal.rawValue.utf8
+        let user = requester.identity.rawValue.utf8
         let isStranger =
-            principal.starts(with: "tel:".utf8) || principal.starts(with: "visitor:".utf8)
-            || !requester.phone.isEmpty && principal.starts(with: "unverified:".utf8)
+            user.starts(with: "tel:".utf8) || user.starts(with: "visitor:".utf8)
+            || !requester.phone.isEmpty && user.starts(with: "unverified:".utf8)
         return !isStranger || mailAddress != nil || isLiveChat || isRelayed
     }
 
     /// The `channelInfo` key for the first mail's Reply-To address, if it differs from the
     /// sender's.
-    package static let answersTo = "answers-to"
+    package static let replyTo = "answers-to"
 
     /// Whether the undelivered mail was a reply that the customer still needs. False for automatic
     /// mail, mail to an outdated address, and mail sent before the case's solution was proposed.

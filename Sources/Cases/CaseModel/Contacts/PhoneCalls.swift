@@ -143,12 +143,12 @@ extension CaseRecord {
     /// True while the customer of a missed call waits, and has a number that staff can call.
     package var needsCallBack: Bool {
         calls?.needsCallBack == true && waitsSince != nil
-            && (channel != .call || !requester.phone.isEmpty)
+            && (channel != .phone || !requester.phone.isEmpty)
     }
 
     /// True if the case began with a call that staff made, so that its customer has asked nothing.
     var beganWithOutgoingCall: Bool {
-        channel == .call && channelInfo.contains(NamedValue("direction", "outbound"))
+        channel == .phone && channelInfo.contains(NamedValue("direction", "outbound"))
     }
 
     /// Puts the caller's name in place of the number that stood for it in the titles of a call's case.
@@ -207,7 +207,7 @@ extension CommandContext {
     /// The calls that the command changes, as it leaves them.
     private var callChanges: [CallChange] {
         guard var report else { return [] }
-        if facts.candidateIsGone { report.agent = nil }
+        if facts.candidateIsRemoved { report.agent = nil }
         guard report.event != .timeout else {
             // One timer serves all calls of a case.
             let due = record.calls?.recent.filter { $0.timeoutAt.map { $0 <= at } ?? false }
@@ -236,13 +236,13 @@ extension CommandContext {
     /// The report's caller, if the case has none yet. Details that staff have entered stay.
     private var newCaller: Caller? {
         guard let calls = record.calls else { return newID == record.id ? report?.caller : nil }
-        let isUntouched = record.requester.phone.isEmpty && record.requester.address.isEmpty
+        let isUntouched = record.requester.phone.isEmpty && record.requester.email.isEmpty
         return calls.awaitsCaller && isUntouched && report?.caller?.isMissing == false
             ? report?.caller : nil
     }
 
     /// The dialled number's queue, if a voicemail without that number has put the case elsewhere.
-    private var dialledQueue: QueueFacts? {
+    private var dialledQueue: QueueRef? {
         guard record.status.isLive, let queue = newCaller?.queue, queue.id != record.queue else {
             return nil
         }
@@ -256,11 +256,11 @@ extension CommandContext {
     }
 
     /// The queue to which the report transfers the call.
-    private var transferQueue: QueueFacts? {
+    private var transferQueue: QueueRef? {
         record.status.isLive && isLatest ? report?.queue : nil
     }
 
-    /// Returns the events of `CaseAction.reportCall`, without the change of owner and status.
+    /// Returns the events of `CaseAction.reportCall`, without the change of assignee and status.
     func callEvents() throws(CaseRefusal) -> [CaseEvent] {
         guard (report?.event == .timeout) == (actor.role == .system) else {
             throw .wrongRole(action: .reportCall, role: actor.role)
@@ -279,12 +279,13 @@ extension CommandContext {
         return events
     }
 
-    /// The agent who gets the case, if the command names one and the new status has an owner.
-    var namedOwner: AgentFacts? { report == nil || hasAgentAnswered ? command.action.agent : nil }
+    /// The agent who gets the case, if the command names one and the new status has an assignee.
+    var namedAssignee: AgentInfo? { report == nil || hasAgentAnswered ? command.action.agent : nil }
 
     /// See `Transition.Condition.agentAnswered`.
     var hasAgentAnswered: Bool {
-        guard let report, let agent = command.action.agent, !facts.candidateIsGone, isLatest else {
+        guard let report, let agent = command.action.agent, !facts.candidateIsRemoved, isLatest
+        else {
             return false
         }
         let before = record.calls?[report.id]
@@ -298,12 +299,12 @@ extension CommandContext {
             return goesOn && isOfTeam && record.status == .new
         }
         if transferQueue != nil { return true }
-        if record.owner == agent.id { return record.status == .assigned }
+        if record.assignee == agent.id { return record.status == .assigned }
         if before?.answeredAt != nil { return true }
         if record.isForSupervisors, agent.role != .supervisor { return false }
         // An agent of another team could not read the case without owning it.
         let mayRead = isOfTeam || agent.role == .supervisor
-        return !record.isAccepted || !mayRead || facts.ownerIsGone
+        return !record.isAccepted || !mayRead || facts.assigneeIsRemoved
     }
 
     /// See `Transition.Condition.callerWaits`.

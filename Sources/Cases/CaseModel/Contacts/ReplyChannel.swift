@@ -6,7 +6,7 @@ import Primitives
 /// The way by which a public message from the help desk reaches the customer.
 enum ReplyChannel {
     /// The shard queues a delivery to the address, and one to each Cc and Bcc recipient.
-    case email(MailFacts, to: String, copies: [NamedValue])
+    case email(MailContext, to: String, copies: [NamedValue])
     /// The widget shows the message. A timer emails it unless the visitor sees it.
     case chat(ChatReply)
     /// The customer reads the message on their page.
@@ -32,7 +32,7 @@ extension CommandContext {
         guard
             record.reachesCustomer || actor.role == .system
                 || !events.contains(where: \.isPublicText)
-        else { throw .noWay(action: command.action.name) }
+        else { throw .unreachable(action: command.action.name) }
         let channel = try replyChannel()
         if case .page = channel { return events }
         return zip((record.entryCount + 1)..., events).map { number, event in
@@ -48,7 +48,7 @@ extension CommandContext {
         // Automatic and AI replies go only to the customer.
         let copies =
             actor.role.isPerson || actor.role == .integration
-            ? try command.copies.recipients(besides: address, inherited: record.copies) : []
+            ? try command.copies.recipients(besides: address, inherited: record.cc) : []
         return .email(mail, to: address, copies: copies)
     }
 }

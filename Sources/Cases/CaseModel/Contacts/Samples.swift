@@ -13,7 +13,7 @@ extension QueueService {
     ])
 }
 
-extension MailFacts {
+extension MailContext {
     /// Stands in for the cluster's facts on a sample case, while the cluster can send no email.
-    static let ofSamples = MailFacts(domain: "example.com", incarnation: 0)
+    static let ofSamples = MailContext(domain: "example.com", incarnation: 0)
 }

@@ -4,39 +4,39 @@ import Primitives
 extension CaseRecord {
     /// Returns how staff have classified `address` on this case.
     package func kind(ofSender address: String) -> SenderKind {
-        senders.first { $0.address.isSameAddress(as: address) }?.kind ?? .other
+        senders.first { $0.email.isSameAddress(as: address) }?.kind ?? .other
     }
 
     func check(_ sender: Sender) throws(CaseRefusal) {
-        guard ContactURI.mail(sender.address) != nil else {
+        guard ContactURI.mail(sender.email) != nil else {
             throw .invalid(field: "address", reason: "not a mail address")
         }
-        let before = kind(ofSender: sender.address)
-        guard sender.kind == .other || !sender.address.isSameAddress(as: requester.address) else {
+        let before = kind(ofSender: sender.email)
+        guard sender.kind == .other || !sender.email.isSameAddress(as: requester.email) else {
             throw .invalid(field: "address", reason: "is the customer's own")
         }
         guard before != .other || senders.count < CaseLimits.sendersMax else {
             throw .tooLong(field: "senders", limit: UInt32(CaseLimits.sendersMax))
         }
-        let others = copies.count { !$0.isSameAddress(as: sender.address) }
+        let others = cc.count { !$0.isSameAddress(as: sender.email) }
         guard sender.kind != .participant || others < CaseLimits.copiesMax else {
             throw .tooLong(field: "copies", limit: UInt32(CaseLimits.copiesMax))
         }
     }
 
     mutating func mark(_ sender: Sender) {
-        if kind(ofSender: sender.address) == .participant {
-            copies.removeAll { $0.isSameAddress(as: sender.address) }
+        if kind(ofSender: sender.email) == .participant {
+            cc.removeAll { $0.isSameAddress(as: sender.email) }
         }
-        senders.removeAll { $0.address.isSameAddress(as: sender.address) }
+        senders.removeAll { $0.email.isSameAddress(as: sender.email) }
         if sender.kind != .other { senders.append(sender) }
-        setCopies(copies, byStaff: false)
+        setCopies(cc, byStaff: false)
     }
 
     /// Clears the roles that staff gave to sender addresses. Called when the case's customer
     /// changes, because the roles related to the previous customer.
     mutating func forgetSenders() {
-        for sender in senders { mark(Sender(address: sender.address, kind: .other)) }
+        for sender in senders { mark(Sender(email: sender.email, kind: .other)) }
     }
 
     /// Returns the requester for a new case split off from `message`. The sender's address is
@@ -56,25 +56,25 @@ extension CaseRecord {
         }
         let uri = ContactURI.mail(address)
         return Requester(
-            principal: (isBelieved ? uri : nil).map { PrincipalID($0) } ?? .unverified(address),
+            identity: (isBelieved ? uri : nil).map { UserID($0) } ?? .unverified(address),
             name: info("from-name") ?? "",
-            address: uri == nil ? "" : address
+            email: uri == nil ? "" : address
         )
     }
 
     /// Sets the case's Cc list from a mail. An address that staff marked as a participant stays on
     /// the list even if a customer's mail omits it. Only staff can remove such an address.
     mutating func setCopies(_ addresses: [String], byStaff: Bool) {
-        copies = addresses
+        cc = addresses
         guard !senders.isEmpty else { return }
         if byStaff {
             return senders.removeAll {
-                $0.kind == .participant && !addresses.contains(where: $0.address.isSameAddress)
+                $0.kind == .participant && !addresses.contains(where: $0.email.isSameAddress)
             }
         }
-        let participants = senders.filter { $0.kind == .participant }.map(\.address)
+        let participants = senders.filter { $0.kind == .participant }.map(\.email)
         let others = addresses.filter { kind(ofSender: $0) != .participant }
-        copies = Array((participants + others).prefix(CaseLimits.copiesMax))
+        cc = Array((participants + others).prefix(CaseLimits.copiesMax))
     }
 }
 
@@ -91,7 +91,7 @@ extension CaseCommand {
     package func creation(
         from message: CaseMessage,
         of record: CaseRecord,
-        in queue: QueueFacts
+        in queue: QueueRef
     ) -> CaseCommand {
         var first = CaseMessage(text: message.text, interaction: message.interaction)
         first.isUnverified = message.isUnverified
@@ -112,7 +112,7 @@ extension CaseCommand {
         )
         return CaseCommand(
             actor: Actor(
-                id: PrincipalID(IdempotencyScope.channelPrefix + channel.label),
+                id: UserID(IdempotencyScope.channelPrefix + channel.label),
                 role: .intake,
                 origin: "split by \(actor.id)"
             ),

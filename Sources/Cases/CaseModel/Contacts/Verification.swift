@@ -8,7 +8,7 @@ import Primitives
 // The site can vouch for a chat's guest too, when they sign in. Staff's edits and phone calls change
 // nothing about that.
 
-extension PrincipalID {
+extension UserID {
     /// True for a customer who is known only by a name or an invalid number. Namesakes share it.
     package var isNameOnly: Bool { rawValue.utf8.starts(with: "unverified:".utf8) }
     /// True for a person who is known only by one chat, form or call.
@@ -21,7 +21,7 @@ extension Requester {
     /// The same details as somebody's mere claim, with which a new case begins unverified.
     package var asClaimed: Requester {
         var claimed = self
-        if !principal.isAnonymous, !address.isEmpty { claimed.principal = .unverified(address) }
+        if !identity.isAnonymous, !email.isEmpty { claimed.identity = .unverified(email) }
         return claimed
     }
 }
@@ -29,9 +29,9 @@ extension Requester {
 extension NewCase {
     /// True if the case begins with an unverified customer.
     package var isUnverified: Bool {
-        guard requester.principal.isAnonymous else { return false }
-        return ContactURI.mail(requester.address) != nil
-            || (channel == .chat || visitor != nil) && requester.principal.isVisitor
+        guard requester.identity.isAnonymous else { return false }
+        return ContactURI.mail(requester.email) != nil
+            || (channel == .chat || visitor != nil) && requester.identity.isVisitor
             || firstMessage.isUnverified || firstMessage.interaction?.isForged == true
     }
 
@@ -70,21 +70,21 @@ extension CaseRecord {
         standUnderAddress()
         // A forger would name themselves in Reply-To or Cc, and read the replies.
         guard new.firstMessage.isUnverified else { return }
-        channelInfo.removeAll { $0.name == Self.answersTo }
-        copies = []
+        channelInfo.removeAll { $0.name == Self.replyTo }
+        cc = []
     }
 
     /// Makes an anonymous customer's address their identity.
     mutating func standUnderAddress() {
-        guard requester.principal.isAnonymous, let uri = ContactURI.mail(requester.address) else {
+        guard requester.identity.isAnonymous, let uri = ContactURI.mail(requester.email) else {
             return
         }
-        requester.principal = PrincipalID(uri)
+        requester.identity = UserID(uri)
     }
 
     /// True if `address` is the unverified customer's mailbox, with any plus tag.
     func isUnverifiedMailbox(_ address: String) -> Bool {
-        guard isUnverified, let own = ContactURI.mail(requester.address) else { return false }
+        guard isUnverified, let own = ContactURI.mail(requester.email) else { return false }
         return ContactURI.mail(address).map(ContactURI.quotaName) == ContactURI.quotaName(own)
     }
 }
@@ -100,8 +100,8 @@ extension CaseRecord {
     /// in the same browser. A chat under another address may be another person's, who gets its emails.
     package func maySignIn(address: String, at now: Timestamp) -> Bool {
         guard isUnverified, isLiveChat, let signed = ContactURI.mail(address) else { return false }
-        guard requester.address.isEmpty else { return ContactURI.mail(requester.address) == signed }
-        return now < (lastMessage?.at ?? createdAt) + CaseLimits.guestSignInTime
+        guard requester.email.isEmpty else { return ContactURI.mail(requester.email) == signed }
+        return now < (lastMessage?.createdAt ?? createdAt) + CaseLimits.guestSignInTime
     }
 }
 
@@ -120,8 +120,8 @@ extension CommandContext {
         if !name.isEmpty, !name.hasSameBytes(as: old.name) {
             events.append(.fieldChanged(name: FieldName.requesterName, from: old.name, to: name))
         }
-        if old.address.isEmpty {
-            events.append(.fieldChanged(name: FieldName.requesterAddress, from: "", to: address))
+        if old.email.isEmpty {
+            events.append(.fieldChanged(name: FieldName.requesterEmail, from: "", to: address))
         }
         events.append(.fieldChanged(name: FieldName.requesterSignedIn, from: "", to: subject))
         return events
@@ -132,7 +132,7 @@ extension CommandContext {
     func verifying(_ events: [CaseEvent]) -> [CaseEvent] {
         guard record.isUnverified else { return events }
         if actor.hasOurEmail, command.action.name != .automaticReply {
-            let address = record.requester.address
+            let address = record.requester.email
             return events + [
                 .fieldChanged(name: FieldName.requesterVerified, from: "", to: address)
             ]

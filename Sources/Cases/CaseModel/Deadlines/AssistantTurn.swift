@@ -9,19 +9,19 @@ extension CaseLimits {
     package static let assistantTimeMax = TimeSpan.seconds(60)
     /// The silence after which an AI agent's case goes to people. An AI agent with an account of its
     /// own has the same time for each message.
-    package static let assistantSilence = TimeSpan.seconds(120)
+    package static let assistantNoReplyTimeout = TimeSpan.seconds(120)
 }
 
 extension CaseRecord {
     /// True if the built-in AI agent must answer the case or escalate it.
     package var awaitsAssistant: Bool {
-        owner == .assistant && assistant?.dueAt != nil && assistant?.awaitsCustomer == false
+        assignee == .assistant && assistant?.dueAt != nil && assistant?.awaitsCustomer == false
     }
 
     /// The latest deadline that an AI agent's case can have. The margin covers a shard's clock that
     /// is ahead of the node's.
     package static func assistantHorizon(at now: Timestamp) -> Timestamp {
-        now + CaseLimits.assistantSilence + .seconds(10)
+        now + CaseLimits.assistantNoReplyTimeout + .seconds(10)
     }
 
     /// The reason for which the timer takes the case from its AI agent.
@@ -29,7 +29,7 @@ extension CaseRecord {
         if isUrgentChat { return .urgent }
         // A caller has hung up, so neither side owes a message.
         if calls != nil, !hasAIAnswer { return .other }
-        return assistant?.awaitsCustomer == false ? .late : .silence
+        return assistant?.awaitsCustomer == false ? .timeout : .noReply
     }
 
     private var isUrgentChat: Bool { priority == .urgent && isLiveChat }
@@ -37,28 +37,29 @@ extension CaseRecord {
     /// Starts, moves or stops the timer of an AI agent's case after a command's events.
     mutating func setAssistantTurn(after events: [CaseEvent], by actor: Actor, at: Timestamp) {
         guard status != .deleted else { return }
-        guard ownerRole == .aiAgent, status == .open || status == .pending else {
+        guard assigneeRole == .aiAgent, status == .open || status == .pending else {
             if assistant?.dueAt != nil { assistant?.dueAt = nil }
             return
         }
         // Only a person's reply ends the customer's wait, so the SLA runs meanwhile.
         if answers == 0 { waitsSince = waitsSince ?? at }
         // An AI agent that takes the case does not inherit the turn of an earlier one.
-        let goesOn = owner == .assistant || assistant?.dueAt != nil || calls != nil
-        var turn = (goesOn ? assistant : nil) ?? AssistantTurn(limit: CaseLimits.assistantSilence)
+        let goesOn = assignee == .assistant || assistant?.dueAt != nil || calls != nil
+        var turn =
+            (goesOn ? assistant : nil) ?? AssistantTurn(limit: CaseLimits.assistantNoReplyTimeout)
         // A second message from the same side does not postpone the deadline.
         for case .commentAdded in events where actor.role != .integration {
-            if actor.id == owner, !turn.awaitsCustomer || turn.dueAt == nil {
+            if actor.id == assignee, !turn.awaitsCustomer || turn.dueAt == nil {
                 (turn.awaitsCustomer, turn.hasSpoken) = (true, true)
-                turn.dueAt = at + CaseLimits.assistantSilence
-            } else if actor.id != owner, actor.role != .system, turn.awaitsCustomer {
+                turn.dueAt = at + CaseLimits.assistantNoReplyTimeout
+            } else if actor.id != assignee, actor.role != .system, turn.awaitsCustomer {
                 (turn.awaitsCustomer, turn.dueAt) = (false, nil)
             }
         }
         if turn.dueAt == nil { (turn.awaitsCustomer, turn.dueAt) = (false, at + turn.limit) }
         if isUrgentChat { turn.dueAt = min(turn.dueAt ?? at, at) }
         // The caller is being served, and the call has a timer of its own.
-        if isInCall, owner != .assistant { (turn.dueAt, turn.hasSpoken) = (nil, true) }
+        if isInCall, assignee != .assistant { (turn.dueAt, turn.hasSpoken) = (nil, true) }
         assistant = turn
     }
 }
@@ -72,7 +73,7 @@ extension NewCase {
     var assistantEvents: [CaseEvent] {
         guard assistantLimit != nil else { return [] }
         return [
-            .ownerChanged(from: nil, to: .assistant, role: .aiAgent),
+            .assigneeChanged(from: nil, to: .assistant, role: .aiAgent),
             .statusChanged(from: .new, to: .open, action: .assignToMe, reason: ""),
         ]
     }

@@ -10,17 +10,17 @@ extension CaseRecord {
         guard let noReply, status != .deleted else { return }
         let isAsked = pendingReason == .requester
         guard !isAsked || !isReplyUnderway else {
-            dueAt = nil
+            nextTimerAt = nil
             self.noReply?.remindAt = nil
             return
         }
         let rule = service?.noReply ?? NoReplyRule()
         let hours = service?.hours ?? OpeningHours()
         let since = isAsked ? max(noReply.since, lastWordAt ?? noReply.since) : noReply.since
-        dueAt = hours.addingDays(of: rule.endsAfter, to: since)
+        nextTimerAt = hours.addingDays(of: rule.endsAfter, to: since)
         let isByMail = !noReply.mailDomain.isEmpty && mailAddress != nil
         let remindAt = rule.remindsAfter.map { hours.addingDays(of: $0, to: since) }
-        let isInTime = remindAt ?? .distantFuture < dueAt ?? .zero
+        let isInTime = remindAt ?? .distantFuture < nextTimerAt ?? .zero
         self.noReply?.remindAt =
             isAsked && isByMail && !noReply.isReminded && isInTime ? remindAt : nil
     }

@@ -15,7 +15,7 @@ extension CaseLimits {
 
 extension CaseRecord {
     /// True while the case is offered to an agent who must accept it before a deadline.
-    package var isRinging: Bool { status == .assigned && dueAt != nil }
+    package var isRinging: Bool { status == .assigned && nextTimerAt != nil }
 
     /// True for a chat that another system has handed in, until that reports its end.
     package var isExternalChat: Bool {
@@ -25,11 +25,11 @@ extension CaseRecord {
     /// Returns `ringsUntil` for a live chat that waits for an agent after `action`.
     func ringsUntil(after action: ActionName, at: Timestamp) -> Timestamp? {
         guard isLiveChat else { return nil }
-        let isLively = (lastMessage?.at ?? createdAt) + CaseLimits.chatIdleTime > at
+        let isLively = (lastMessage?.createdAt ?? createdAt) + CaseLimits.chatIdleTime > at
         switch action {
         case .create, .transferToQueue, .transferToAgent, .reassign, .escalate, .release:
             return isLively ? at + CaseLimits.chatRingTime : ringsUntil
-        case .noAnswer where assistant != nil, .rejectSolution where assistant != nil:
+        case .noReply where assistant != nil, .rejectSolution where assistant != nil:
             return isLively ? at + CaseLimits.chatRingTime : ringsUntil
         default: return ringsUntil
         }
@@ -45,7 +45,7 @@ extension CommandContext {
     /// The time by which the agent must accept the case that this command assigns. Nil if the case
     /// is simply assigned.
     var offerDeadline: Timestamp? {
-        let offerTime = command.assignment?.offerTime
+        let offerTime = command.assignment?.acceptTimeout
         guard record.chat == nil else {
             guard let end = record.ringsUntil(after: command.action.name, at: at), end > at,
                 let agent = command.action.agent, agent.role.isPerson, agent.id != actor.id

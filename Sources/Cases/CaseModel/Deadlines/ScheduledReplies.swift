@@ -43,7 +43,8 @@ extension CaseCommand {
             let salt = SHA256Digest(hashing: scheduler.salt).bytes.prefix(CaseLimits.saltBytes)
             reply.salt = Array(salt)
             let domain = message.mailDomain
-            reply.mail = domain.isEmpty ? nil : MailFacts(domain: domain, incarnation: incarnation)
+            reply.mail =
+                domain.isEmpty ? nil : MailContext(domain: domain, incarnation: incarnation)
         }
         func recipients(_ name: String) -> [String] {
             message.interaction?.info.filter { $0.name == name }.map(\.value) ?? []
@@ -53,7 +54,7 @@ extension CaseCommand {
             isExact: true,
             blind: recipients(Interaction.blindCopy)
         )
-        reply.files = message.interaction?.attachments.filter { !$0.isRedacted } ?? []
+        reply.attachments = message.interaction?.attachments.filter { !$0.isRedacted } ?? []
         (reply.setsPending, reply.reopenWindow) = (message.setsPending, message.reopenWindow)
         (reply.articles, reply.isScheduled) = (message.articles, true)
         return reply
@@ -64,7 +65,7 @@ extension CaseCommand {
         var reply = self
         reply.action =
             resolves && record.status != .resolved
-            ? .proposeSolution(note: "", message: text) : .comment(CaseMessage(text: text))
+            ? .resolve(note: "", message: text) : .reply(CaseMessage(text: text))
         return reply
     }
 }
@@ -104,8 +105,8 @@ extension CommandContext {
     func checkSchedule(mustWait: Bool) throws(CaseRefusal) {
         var (entry, mustWait) = (UInt64(0), mustWait)
         switch command.action {
-        case .sendScheduledReply(let named): entry = named
-        case .cancelScheduledReply(let named, let discard): (entry, mustWait) = (named, !discard)
+        case .sendNow(let named): entry = named
+        case .cancelSend(let named, let discard): (entry, mustWait) = (named, !discard)
         default: break
         }
         guard let schedule = record.schedule, entry == 0 || entry == schedule.entry else {
@@ -135,12 +136,12 @@ extension CommandContext {
         case .statusChanged(_, _, .rejectSolution, _): .newMessage
         case .callChanged(let change) where !change.call.isOutbound && change.event != .timeout:
             .newMessage
-        case .ownerChanged: .newOwner
+        case .assigneeChanged: .newAssignee
         case .fieldChanged(FieldName.requester, _, _),
-            .fieldChanged(FieldName.requesterAddress, _, _):
+            .fieldChanged(FieldName.requesterEmail, _, _):
             .newRecipient
         case .mergedInto, .mergeReceived: .merged
-        case .statusChanged(_, let status, _, _) where !status.hasOwner: .caseEnded
+        case .statusChanged(_, let status, _, _) where !status.hasAssignee: .caseEnded
         default: nil
         }
     }

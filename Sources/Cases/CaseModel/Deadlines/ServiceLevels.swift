@@ -84,7 +84,7 @@ extension CaseRecord {
         let service = isSample && service?.levels.isEmpty != false ? .ofSamples : service
         if !status.isLive { waitsSince = nil }
         // An AI agent's question stops no clock.
-        let isCustomersTurn = status == .pending && ownerRole != .aiAgent
+        let isCustomersTurn = status == .pending && assigneeRole != .aiAgent
         let isWorkedOn = status.isLive && status != .parked && !isCustomersTurn
         if isWorkedOn {
             workedOnSince = workedOnSince ?? at

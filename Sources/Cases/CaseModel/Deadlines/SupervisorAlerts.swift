@@ -1,11 +1,11 @@
 import Primitives
 
-extension HelpReason {
+extension AlertReason {
     /// Creates the reason for alerting supervisors when the deadline for `goal` is missed.
     package init(late goal: ServiceGoal) {
         switch goal {
-        case .answer: self = .answerLate
-        case .solution: self = .solutionLate
+        case .answer: self = .responseOverdue
+        case .solution: self = .resolutionOverdue
         }
     }
 }
@@ -17,10 +17,10 @@ extension CaseRecord {
     }
 
     /// The time of the oldest unhandled alert to supervisors, or nil if there is none.
-    package var needsHelpSince: Timestamp? { openAlerts.map(\.since).min() }
+    package var alertedSince: Timestamp? { openAlerts.map(\.since).min() }
 
     /// Ends the supervisor alerts that have the given reason, or all of them if `reason` is nil.
-    mutating func endAlerts(_ reason: HelpReason? = nil) {
+    mutating func endAlerts(_ reason: AlertReason? = nil) {
         for index in alerts.indices where reason == nil || alerts[index].reason == reason {
             alerts[index].isOver = true
         }
@@ -39,8 +39,8 @@ extension CaseRecord {
             switch call.reason {
             case .urgent where remembers: false
             case _ where !status.isLive: true
-            case .answerLate: answerClock?.stage != .late
-            case .solutionLate: solutionClock?.stage != .late
+            case .responseOverdue: answerClock?.stage != .late
+            case .resolutionOverdue: solutionClock?.stage != .late
             case .urgent: priority != .urgent
             }
         }

@@ -63,16 +63,16 @@ package struct CaseTimer: Hashable, Sendable {
         case .close: .closeByTimer(asOf: sweep)
         case .resume: .resume
         case .decline: .decline(reason: "")
-        case .answer: .serviceLevel(.answer)
-        case .solution: .serviceLevel(.solution)
-        case .urgent: .callForHelp(.urgent)
+        case .answer: .sla(.answer)
+        case .solution: .sla(.solution)
+        case .urgent: .supervisorAlert(.urgent)
         case .erase: .erase(reason: "It has been in the bin for 30 days.")
         case .forget, .settle: nil
         case .remind: .remind
         case .call: .reportCall(CallReport(event: .timeout, at: sweep))
-        case .noReply, .assistant: .noAnswer
+        case .noReply, .assistant: .noReply
         case .emailReplies: .emailReplies
-        case .sendReply: .sendScheduledReply(entry: 0)
+        case .sendReply: .sendNow(entry: 0)
         }
     }
 }
@@ -80,9 +80,9 @@ package struct CaseTimer: Hashable, Sendable {
 extension CaseRecord {
     /// Returns the settings for an email that a timer's action sends. Nil if the message that it
     /// follows was written while the cluster sent no email, or was not itself an email.
-    package func mailFacts(for kind: CaseTimer.Kind, incarnation: UInt64) -> MailFacts? {
+    package func mailContext(for kind: CaseTimer.Kind, incarnation: UInt64) -> MailContext? {
         let domain = (kind == .emailReplies ? chat?.mailDomain : noReply?.mailDomain) ?? ""
-        return domain.isEmpty ? nil : MailFacts(domain: domain, incarnation: incarnation)
+        return domain.isEmpty ? nil : MailContext(domain: domain, incarnation: incarnation)
     }
 
     /// All timers of the case, computed from its fields. No other code decides when a timer is due.
@@ -105,7 +105,7 @@ extension CaseRecord {
             status.isLive && priority == .urgent
             && !alerts.contains { $0.reason == .urgent }
         let times = [
-            (dueAt, kind), (answerClock?.nextAt, .answer), (solutionClock?.nextAt, .solution),
+            (nextTimerAt, kind), (answerClock?.nextAt, .answer), (solutionClock?.nextAt, .solution),
             (isUrgent ? queuedAt : nil, .urgent), (noReply?.remindAt, .remind),
             (moved?.standsAt, .settle), (chat?.emailAt, .emailReplies), (calls?.timeoutAt, .call),
             (assistant?.dueAt, .assistant), (replyDueAt, .sendReply),

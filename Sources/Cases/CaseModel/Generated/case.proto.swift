@@ -24,14 +24,14 @@ package enum ServiceGoal: UInt8, ProtoEnumeration {
 /// entries.
 ///
 /// Invariants:
-/// - The case has an owner if `status.hasOwner`, and none while it is new or escalated. An ended
-///   case keeps its last owner for the statistics.
+/// - The case has an assignee if `status.hasAssignee`, and none while it is new or escalated. An ended
+///   case keeps its last assignee for the statistics.
 /// - `dueAt` is set only while one of the following three timers runs.
 /// - A case that is resolved or waits for the customer has a timer once all its mail is delivered.
 ///   The timer closes the case or ends the wait.
 /// - An open or pending case of an AI agent has a timer that gives it to people, except in a call.
 /// - A parked case has a timer that resumes the case or ends the wait.
-/// - A case that is ringing at its owner has a timer that declines the offer.
+/// - A case that is ringing at its assignee has a timer that declines the offer.
 /// - `version` counts accepted commands.
 /// - Moving the case to the bin preserves its state.
 package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
@@ -47,9 +47,9 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var channelInfo: [NamedValue]
         internal var createdAt: Timestamp
         internal var updatedAt: Timestamp
-        internal var owner: PrincipalID?
-        internal var ownerRole: Role?
-        internal var ownershipVersion: UInt64
+        internal var assignee: UserID?
+        internal var assigneeRole: Role?
+        internal var assignmentVersion: UInt64
         internal var queue: QueueID
         internal var team: TeamID
         internal var priority: Priority
@@ -58,7 +58,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var links: [CaseLinkRecord]
         internal var escalation: Escalation?
         internal var assignedFrom: CaseStatus?
-        internal var declinedBy: PrincipalID?
+        internal var declinedBy: UserID?
         internal var queuedAt: Timestamp
         internal var returnedFrom: Role?
         internal var backSince: Timestamp?
@@ -78,21 +78,21 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var isUnverified: Bool
         internal var isUnanswered: Bool
         internal var standInDueAt: Timestamp?
-        internal var dueAt: Timestamp?
+        internal var nextTimerAt: Timestamp?
         internal var closedAt: Timestamp?
         internal var archivedAt: Timestamp?
         internal var reopenCount: UInt32
         internal var answers: UInt32
         internal var hasSpoken: Bool
-        internal var firstWorker: PrincipalID?
+        internal var firstWorker: UserID?
         internal var wasHandedOn: Bool
         internal var firstResponseAt: Timestamp?
         internal var entryCount: UInt64
         internal var auditHead: SHA256Digest
-        internal var survey: Survey?
-        internal var isSurveyOutdated: Bool
-        internal var alsoFor: [QueueFacts]
-        internal var ownedSince: Timestamp?
+        internal var satisfactionRating: SatisfactionRating?
+        internal var isRatingOutdated: Bool
+        internal var alsoFor: [QueueRef]
+        internal var assignedSince: Timestamp?
         internal var waitsSince: Timestamp?
         internal var workedOnSince: Timestamp?
         internal var workTime: TimeSpan
@@ -101,7 +101,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var draftEntry: UInt64
         internal var deletion: Deletion?
         internal var isWithdrawn: Bool
-        internal var copies: [String]
+        internal var cc: [String]
         internal var isUnread: Bool
         internal var alerts: [SupervisorAlertRecord]
         internal var moved: QueueMove?
@@ -141,9 +141,9 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             channelInfo: [NamedValue] = [],
             createdAt: Timestamp,
             updatedAt: Timestamp,
-            owner: PrincipalID? = nil,
-            ownerRole: Role? = nil,
-            ownershipVersion: UInt64 = 0,
+            assignee: UserID? = nil,
+            assigneeRole: Role? = nil,
+            assignmentVersion: UInt64 = 0,
             queue: QueueID,
             team: TeamID,
             priority: Priority,
@@ -152,7 +152,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             links: [CaseLinkRecord] = [],
             escalation: Escalation? = nil,
             assignedFrom: CaseStatus? = nil,
-            declinedBy: PrincipalID? = nil,
+            declinedBy: UserID? = nil,
             queuedAt: Timestamp,
             returnedFrom: Role? = nil,
             backSince: Timestamp? = nil,
@@ -172,21 +172,21 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             isUnverified: Bool = false,
             isUnanswered: Bool = false,
             standInDueAt: Timestamp? = nil,
-            dueAt: Timestamp? = nil,
+            nextTimerAt: Timestamp? = nil,
             closedAt: Timestamp? = nil,
             archivedAt: Timestamp? = nil,
             reopenCount: UInt32 = 0,
             answers: UInt32 = 0,
             hasSpoken: Bool = false,
-            firstWorker: PrincipalID? = nil,
+            firstWorker: UserID? = nil,
             wasHandedOn: Bool = false,
             firstResponseAt: Timestamp? = nil,
             entryCount: UInt64 = 0,
             auditHead: SHA256Digest = .zero,
-            survey: Survey? = nil,
-            isSurveyOutdated: Bool = false,
-            alsoFor: [QueueFacts] = [],
-            ownedSince: Timestamp? = nil,
+            satisfactionRating: SatisfactionRating? = nil,
+            isRatingOutdated: Bool = false,
+            alsoFor: [QueueRef] = [],
+            assignedSince: Timestamp? = nil,
             waitsSince: Timestamp? = nil,
             workedOnSince: Timestamp? = nil,
             workTime: TimeSpan = .seconds(0),
@@ -195,7 +195,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             draftEntry: UInt64 = 0,
             deletion: Deletion? = nil,
             isWithdrawn: Bool = false,
-            copies: [String] = [],
+            cc: [String] = [],
             isUnread: Bool = false,
             alerts: [SupervisorAlertRecord] = [],
             moved: QueueMove? = nil,
@@ -234,9 +234,9 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.channelInfo = channelInfo
             self.createdAt = createdAt
             self.updatedAt = updatedAt
-            self.owner = owner
-            self.ownerRole = ownerRole
-            self.ownershipVersion = ownershipVersion
+            self.assignee = assignee
+            self.assigneeRole = assigneeRole
+            self.assignmentVersion = assignmentVersion
             self.queue = queue
             self.team = team
             self.priority = priority
@@ -265,7 +265,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.isUnverified = isUnverified
             self.isUnanswered = isUnanswered
             self.standInDueAt = standInDueAt
-            self.dueAt = dueAt
+            self.nextTimerAt = nextTimerAt
             self.closedAt = closedAt
             self.archivedAt = archivedAt
             self.reopenCount = reopenCount
@@ -276,10 +276,10 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.firstResponseAt = firstResponseAt
             self.entryCount = entryCount
             self.auditHead = auditHead
-            self.survey = survey
-            self.isSurveyOutdated = isSurveyOutdated
+            self.satisfactionRating = satisfactionRating
+            self.isRatingOutdated = isRatingOutdated
             self.alsoFor = alsoFor
-            self.ownedSince = ownedSince
+            self.assignedSince = assignedSince
             self.waitsSince = waitsSince
             self.workedOnSince = workedOnSince
             self.workTime = workTime
@@ -288,7 +288,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.draftEntry = draftEntry
             self.deletion = deletion
             self.isWithdrawn = isWithdrawn
-            self.copies = copies
+            self.cc = cc
             self.isUnread = isUnread
             self.alerts = alerts
             self.moved = moved
@@ -323,7 +323,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             writer.plain(440, self.externalID)
             writer.plain(310, self.isWithSupervisor)
             writer.repeated(240, self.mentions)
-            writer.plain(232, self.isSurveyOutdated)
+            writer.plain(232, self.isRatingOutdated)
             writer.optional(215, self.backlogSince)
             writer.repeated(191, self.milestones)
             writer.optional(190, self.assistance)
@@ -348,7 +348,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             writer.optional(66, self.moved)
             writer.repeated(65, self.alerts)
             writer.plain(64, self.isUnread)
-            writer.repeated(63, self.copies)
+            writer.repeated(63, self.cc)
             writer.plain(62, self.isWithdrawn)
             writer.optional(61, self.deletion)
             writer.plain(60, self.draftEntry)
@@ -357,9 +357,9 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             writer.plain(57, self.workTime)
             writer.optional(56, self.workedOnSince)
             writer.optional(55, self.waitsSince)
-            writer.optional(54, self.ownedSince)
+            writer.optional(54, self.assignedSince)
             writer.repeated(53, self.alsoFor)
-            writer.optional(52, self.survey)
+            writer.optional(52, self.satisfactionRating)
             writer.plain(51, self.auditHead)
             writer.plain(50, self.entryCount)
             writer.optional(49, self.firstResponseAt)
@@ -370,7 +370,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             writer.plain(43, self.reopenCount)
             writer.optional(42, self.archivedAt)
             writer.optional(41, self.closedAt)
-            writer.optional(40, self.dueAt)
+            writer.optional(40, self.nextTimerAt)
             writer.plain(39, self.isUnanswered)
             writer.plain(38, self.isUnverified)
             writer.optional(37, self.noReply)
@@ -397,9 +397,9 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             writer.plain(16, self.priority)
             writer.plain(15, self.team)
             writer.plain(14, self.queue)
-            writer.plain(13, self.ownershipVersion)
-            writer.optional(12, self.ownerRole)
-            writer.optional(11, self.owner)
+            writer.plain(13, self.assignmentVersion)
+            writer.optional(12, self.assigneeRole)
+            writer.optional(11, self.assignee)
             writer.plain(10, self.updatedAt)
             writer.plain(9, self.createdAt)
             writer.repeated(8, self.channelInfo)
@@ -423,9 +423,9 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.channelInfo = try reader.repeated(8)
             self.createdAt = try reader.plain(9)
             self.updatedAt = try reader.plain(10)
-            self.owner = try reader.optional(11)
-            self.ownerRole = try reader.optional(12)
-            self.ownershipVersion = try reader.plain(13)
+            self.assignee = try reader.optional(11)
+            self.assigneeRole = try reader.optional(12)
+            self.assignmentVersion = try reader.plain(13)
             self.queue = try reader.plain(14)
             self.team = try reader.plain(15)
             self.priority = try reader.plain(16)
@@ -452,7 +452,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.noReply = try reader.optional(37)
             self.isUnverified = try reader.plain(38)
             self.isUnanswered = try reader.plain(39)
-            self.dueAt = try reader.optional(40)
+            self.nextTimerAt = try reader.optional(40)
             self.closedAt = try reader.optional(41)
             self.archivedAt = try reader.optional(42)
             self.reopenCount = try reader.plain(43)
@@ -463,9 +463,9 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.firstResponseAt = try reader.optional(49)
             self.entryCount = try reader.plain(50)
             self.auditHead = try reader.plain(51)
-            self.survey = try reader.optional(52)
+            self.satisfactionRating = try reader.optional(52)
             self.alsoFor = try reader.repeated(53)
-            self.ownedSince = try reader.optional(54)
+            self.assignedSince = try reader.optional(54)
             self.waitsSince = try reader.optional(55)
             self.workedOnSince = try reader.optional(56)
             self.workTime = try reader.plain(57)
@@ -474,7 +474,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.draftEntry = try reader.plain(60)
             self.deletion = try reader.optional(61)
             self.isWithdrawn = try reader.plain(62)
-            self.copies = try reader.repeated(63)
+            self.cc = try reader.repeated(63)
             self.isUnread = try reader.plain(64)
             self.alerts = try reader.repeated(65)
             self.moved = try reader.optional(66)
@@ -499,7 +499,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.assistance = try reader.optional(190)
             self.milestones = try reader.repeated(191)
             self.backlogSince = try reader.optional(215)
-            self.isSurveyOutdated = try reader.plain(232)
+            self.isRatingOutdated = try reader.plain(232)
             self.mentions = try reader.repeated(240)
             self.isWithSupervisor = try reader.plain(310)
             self.externalID = try reader.plain(440)
@@ -519,9 +519,9 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.channelInfo == right.channelInfo else { return false }
             guard left.createdAt == right.createdAt else { return false }
             guard left.updatedAt == right.updatedAt else { return false }
-            guard left.owner == right.owner else { return false }
-            guard left.ownerRole == right.ownerRole else { return false }
-            guard left.ownershipVersion == right.ownershipVersion else { return false }
+            guard left.assignee == right.assignee else { return false }
+            guard left.assigneeRole == right.assigneeRole else { return false }
+            guard left.assignmentVersion == right.assignmentVersion else { return false }
             guard left.queue == right.queue else { return false }
             guard left.team == right.team else { return false }
             guard left.priority == right.priority else { return false }
@@ -550,7 +550,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.isUnverified == right.isUnverified else { return false }
             guard left.isUnanswered == right.isUnanswered else { return false }
             guard left.standInDueAt == right.standInDueAt else { return false }
-            guard left.dueAt == right.dueAt else { return false }
+            guard left.nextTimerAt == right.nextTimerAt else { return false }
             guard left.closedAt == right.closedAt else { return false }
             guard left.archivedAt == right.archivedAt else { return false }
             guard left.reopenCount == right.reopenCount else { return false }
@@ -561,10 +561,10 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.firstResponseAt == right.firstResponseAt else { return false }
             guard left.entryCount == right.entryCount else { return false }
             guard left.auditHead == right.auditHead else { return false }
-            guard left.survey == right.survey else { return false }
-            guard left.isSurveyOutdated == right.isSurveyOutdated else { return false }
+            guard left.satisfactionRating == right.satisfactionRating else { return false }
+            guard left.isRatingOutdated == right.isRatingOutdated else { return false }
             guard left.alsoFor == right.alsoFor else { return false }
-            guard left.ownedSince == right.ownedSince else { return false }
+            guard left.assignedSince == right.assignedSince else { return false }
             guard left.waitsSince == right.waitsSince else { return false }
             guard left.workedOnSince == right.workedOnSince else { return false }
             guard left.workTime == right.workTime else { return false }
@@ -573,7 +573,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.draftEntry == right.draftEntry else { return false }
             guard left.deletion == right.deletion else { return false }
             guard left.isWithdrawn == right.isWithdrawn else { return false }
-            guard left.copies.hasSameBytes(as: right.copies) else { return false }
+            guard left.cc.hasSameBytes(as: right.cc) else { return false }
             guard left.isUnread == right.isUnread else { return false }
             guard left.alerts == right.alerts else { return false }
             guard left.moved == right.moved else { return false }
@@ -659,21 +659,21 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.updatedAt }
         _modify { Box.makeUnique(&box); yield &box.value.updatedAt }
     }
-    /// The current owner, or the last owner if the case has ended. Nil while the case is new or
+    /// The current assignee, or the last assignee if the case has ended. Nil while the case is new or
     /// escalated.
-    package var owner: PrincipalID? {
-        get { box.value.owner }
-        _modify { Box.makeUnique(&box); yield &box.value.owner }
+    package var assignee: UserID? {
+        get { box.value.assignee }
+        _modify { Box.makeUnique(&box); yield &box.value.assignee }
     }
-    /// The owner's role at the time of assignment. It distinguishes humans from AI agents.
-    package var ownerRole: Role? {
-        get { box.value.ownerRole }
-        _modify { Box.makeUnique(&box); yield &box.value.ownerRole }
+    /// The assignee's role at the time of assignment. It distinguishes humans from AI agents.
+    package var assigneeRole: Role? {
+        get { box.value.assigneeRole }
+        _modify { Box.makeUnique(&box); yield &box.value.assigneeRole }
     }
-    /// Increases whenever the owner changes or is removed.
-    package var ownershipVersion: UInt64 {
-        get { box.value.ownershipVersion }
-        _modify { Box.makeUnique(&box); yield &box.value.ownershipVersion }
+    /// Increases whenever the assignee changes or is removed.
+    package var assignmentVersion: UInt64 {
+        get { box.value.assignmentVersion }
+        _modify { Box.makeUnique(&box); yield &box.value.assignmentVersion }
     }
     /// The queue that the case belongs to.
     package var queue: QueueID {
@@ -717,7 +717,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.assignedFrom }
     }
     /// The last agent who declined the case. The next offer skips this agent.
-    package var declinedBy: PrincipalID? {
+    package var declinedBy: UserID? {
         get { box.value.declinedBy }
         _modify { Box.makeUnique(&box); yield &box.value.declinedBy }
     }
@@ -727,15 +727,15 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.queuedAt }
         _modify { Box.makeUnique(&box); yield &box.value.queuedAt }
     }
-    /// The previous owner's role, if the case returned to its queue because that owner was absent.
-    /// Such a case is served first. If the owner was an AI agent, only humans get the case. Cleared
+    /// The previous assignee's role, if the case returned to its queue because that assignee was absent.
+    /// Such a case is served first. If the assignee was an AI agent, only humans get the case. Cleared
     /// when an agent starts work on the case.
     package var returnedFrom: Role? {
         get { box.value.returnedFrom }
         _modify { Box.makeUnique(&box); yield &box.value.returnedFrom }
     }
-    /// The time at which the case automatically returned to its owner, for example after parking. Nil
-    /// once the owner has acted on it.
+    /// The time at which the case automatically returned to its assignee, for example after parking. Nil
+    /// once the assignee has acted on it.
     package var backSince: Timestamp? {
         get { box.value.backSince }
         _modify { Box.makeUnique(&box); yield &box.value.backSince }
@@ -827,9 +827,9 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.standInDueAt }
     }
     /// The time at which the coordinator must next act on the case.
-    package var dueAt: Timestamp? {
-        get { box.value.dueAt }
-        _modify { Box.makeUnique(&box); yield &box.value.dueAt }
+    package var nextTimerAt: Timestamp? {
+        get { box.value.nextTimerAt }
+        _modify { Box.makeUnique(&box); yield &box.value.nextTimerAt }
     }
     /// The time at which the case was closed.
     package var closedAt: Timestamp? {
@@ -856,12 +856,12 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.hasSpoken }
         _modify { Box.makeUnique(&box); yield &box.value.hasSpoken }
     }
-    /// The first human owner who worked on the case.
-    package var firstWorker: PrincipalID? {
+    /// The first human assignee who worked on the case.
+    package var firstWorker: UserID? {
         get { box.value.firstWorker }
         _modify { Box.makeUnique(&box); yield &box.value.firstWorker }
     }
-    /// True if the case was transferred, or another human owner worked on it after the first one.
+    /// True if the case was transferred, or another human assignee worked on it after the first one.
     package var wasHandedOn: Bool {
         get { box.value.wasHandedOn }
         _modify { Box.makeUnique(&box); yield &box.value.wasHandedOn }
@@ -882,26 +882,26 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.auditHead }
     }
     /// The requester's latest rating.
-    package var survey: Survey? {
-        get { box.value.survey }
-        _modify { Box.makeUnique(&box); yield &box.value.survey }
+    package var satisfactionRating: SatisfactionRating? {
+        get { box.value.satisfactionRating }
+        _modify { Box.makeUnique(&box); yield &box.value.satisfactionRating }
     }
     /// True if the case was reopened, or got another customer, after `survey`. That rating counts until
     /// it is replaced, but the customer no longer sees it, and is asked again.
-    package var isSurveyOutdated: Bool {
-        get { box.value.isSurveyOutdated }
-        _modify { Box.makeUnique(&box); yield &box.value.isSurveyOutdated }
+    package var isRatingOutdated: Bool {
+        get { box.value.isRatingOutdated }
+        _modify { Box.makeUnique(&box); yield &box.value.isRatingOutdated }
     }
     /// Other teams' queues that the customer's first message was also sent to. While the case is new,
     /// the agents of those teams may read it and move it to their own queue.
-    package var alsoFor: [QueueFacts] {
+    package var alsoFor: [QueueRef] {
         get { box.value.alsoFor }
         _modify { Box.makeUnique(&box); yield &box.value.alsoFor }
     }
-    /// The time at which the current owner got the case.
-    package var ownedSince: Timestamp? {
-        get { box.value.ownedSince }
-        _modify { Box.makeUnique(&box); yield &box.value.ownedSince }
+    /// The time at which the current assignee got the case.
+    package var assignedSince: Timestamp? {
+        get { box.value.assignedSince }
+        _modify { Box.makeUnique(&box); yield &box.value.assignedSince }
     }
     /// The time at which the customer began waiting for a staff reply. Nil while it is the customer's
     /// turn.
@@ -947,9 +947,9 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
     }
     /// The CC addresses for replies: the other recipients of the customer's last mail, with any later
     /// changes by staff.
-    package var copies: [String] {
-        get { box.value.copies }
-        _modify { Box.makeUnique(&box); yield &box.value.copies }
+    package var cc: [String] {
+        get { box.value.cc }
+        _modify { Box.makeUnique(&box); yield &box.value.cc }
     }
     /// True if the customer added a comment when closing the case with "It works", and staff have not
     /// read it yet.
@@ -1072,7 +1072,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.milestones }
         _modify { Box.makeUnique(&box); yield &box.value.milestones }
     }
-    /// The time at which the live case got its status, owner and queue. Nil if that was its creation.
+    /// The time at which the live case got its status, assignee and queue. Nil if that was its creation.
     package var backlogSince: Timestamp? {
         get { box.value.backlogSince }
         _modify { Box.makeUnique(&box); yield &box.value.backlogSince }
@@ -1105,9 +1105,9 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         channelInfo: [NamedValue] = [],
         createdAt: Timestamp,
         updatedAt: Timestamp,
-        owner: PrincipalID? = nil,
-        ownerRole: Role? = nil,
-        ownershipVersion: UInt64 = 0,
+        assignee: UserID? = nil,
+        assigneeRole: Role? = nil,
+        assignmentVersion: UInt64 = 0,
         queue: QueueID,
         team: TeamID,
         priority: Priority,
@@ -1116,7 +1116,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         links: [CaseLinkRecord] = [],
         escalation: Escalation? = nil,
         assignedFrom: CaseStatus? = nil,
-        declinedBy: PrincipalID? = nil,
+        declinedBy: UserID? = nil,
         queuedAt: Timestamp,
         returnedFrom: Role? = nil,
         backSince: Timestamp? = nil,
@@ -1136,21 +1136,21 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         isUnverified: Bool = false,
         isUnanswered: Bool = false,
         standInDueAt: Timestamp? = nil,
-        dueAt: Timestamp? = nil,
+        nextTimerAt: Timestamp? = nil,
         closedAt: Timestamp? = nil,
         archivedAt: Timestamp? = nil,
         reopenCount: UInt32 = 0,
         answers: UInt32 = 0,
         hasSpoken: Bool = false,
-        firstWorker: PrincipalID? = nil,
+        firstWorker: UserID? = nil,
         wasHandedOn: Bool = false,
         firstResponseAt: Timestamp? = nil,
         entryCount: UInt64 = 0,
         auditHead: SHA256Digest = .zero,
-        survey: Survey? = nil,
-        isSurveyOutdated: Bool = false,
-        alsoFor: [QueueFacts] = [],
-        ownedSince: Timestamp? = nil,
+        satisfactionRating: SatisfactionRating? = nil,
+        isRatingOutdated: Bool = false,
+        alsoFor: [QueueRef] = [],
+        assignedSince: Timestamp? = nil,
         waitsSince: Timestamp? = nil,
         workedOnSince: Timestamp? = nil,
         workTime: TimeSpan = .seconds(0),
@@ -1159,7 +1159,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         draftEntry: UInt64 = 0,
         deletion: Deletion? = nil,
         isWithdrawn: Bool = false,
-        copies: [String] = [],
+        cc: [String] = [],
         isUnread: Bool = false,
         alerts: [SupervisorAlertRecord] = [],
         moved: QueueMove? = nil,
@@ -1187,7 +1187,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         externalID: String = "",
         isRelayed: Bool = false
     ) {
-        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, messageVersion: messageVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, isSolutionAnswered: isSolutionAnswered, isRejected: isRejected, isWithSupervisor: isWithSupervisor, number: number, lastMessage: lastMessage, noReply: noReply, isUnverified: isUnverified, isUnanswered: isUnanswered, standInDueAt: standInDueAt, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, isSurveyOutdated: isSurveyOutdated, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, spam: spam, suspendedSize: suspendedSize, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls, assistant: assistant, hasAIAnswer: hasAIAnswer, merge: merge, mergeSources: mergeSources, assistance: assistance, schedule: schedule, milestones: milestones, backlogSince: backlogSince, mentions: mentions, externalID: externalID, isRelayed: isRelayed))
+        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, messageVersion: messageVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, assignee: assignee, assigneeRole: assigneeRole, assignmentVersion: assignmentVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, isSolutionAnswered: isSolutionAnswered, isRejected: isRejected, isWithSupervisor: isWithSupervisor, number: number, lastMessage: lastMessage, noReply: noReply, isUnverified: isUnverified, isUnanswered: isUnanswered, standInDueAt: standInDueAt, nextTimerAt: nextTimerAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, satisfactionRating: satisfactionRating, isRatingOutdated: isRatingOutdated, alsoFor: alsoFor, assignedSince: assignedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, cc: cc, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, spam: spam, suspendedSize: suspendedSize, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls, assistant: assistant, hasAIAnswer: hasAIAnswer, merge: merge, mergeSources: mergeSources, assistance: assistance, schedule: schedule, milestones: milestones, backlogSince: backlogSince, mentions: mentions, externalID: externalID, isRelayed: isRelayed))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -1208,7 +1208,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             channelInfo: channelInfo,
             createdAt: createdAt,
             updatedAt: updatedAt,
-            owner: owner,
+            assignee: assignee,
             queue: queue,
             team: team,
             priority: priority,
@@ -1217,13 +1217,13 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             resolvedAt: resolvedAt,
             number: number,
             isUnverified: isUnverified,
-            dueAt: dueAt,
+            nextTimerAt: nextTimerAt,
             closedAt: closedAt,
             archivedAt: archivedAt,
             reopenCount: reopenCount,
             firstResponseAt: firstResponseAt,
             entryCount: entryCount,
-            survey: survey,
+            satisfactionRating: satisfactionRating,
             visitor: visitor,
             chat: chat
         )
@@ -1232,37 +1232,37 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
 
 /// An internal note's @mention of a member of staff.
 package struct MentionRecord: Hashable, Sendable, ProtoMessage {
-    package var name: PrincipalID
+    package var name: UserID
     /// The note's author.
-    package var by: PrincipalID
+    package var author: UserID
     /// The number of the note's history entry.
     package var entry: UInt64
-    package var at: Timestamp
+    package var createdAt: Timestamp
 
     package init(
-        name: PrincipalID,
-        by: PrincipalID,
+        name: UserID,
+        author: UserID,
         entry: UInt64 = 0,
-        at: Timestamp
+        createdAt: Timestamp
     ) {
         self.name = name
-        self.by = by
+        self.author = author
         self.entry = entry
-        self.at = at
+        self.createdAt = createdAt
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(4, self.at)
+        writer.plain(4, self.createdAt)
         writer.plain(3, self.entry)
-        writer.plain(2, self.by)
+        writer.plain(2, self.author)
         writer.plain(1, self.name)
     }
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.name = try reader.plain(1)
-        self.by = try reader.plain(2)
+        self.author = try reader.plain(2)
         self.entry = try reader.plain(3)
-        self.at = try reader.plain(4)
+        self.createdAt = try reader.plain(4)
     }
 }
 
@@ -1270,7 +1270,7 @@ package struct MentionRecord: Hashable, Sendable, ProtoMessage {
 package struct ReplySchedule: Hashable, Sendable, ProtoMessage {
     /// The number of the entry that holds the reply.
     package var entry: UInt64
-    package var author: PrincipalID
+    package var author: UserID
     package var role: Role
     package var sendAt: Timestamp
     /// Set once the reply is a draft, which has no timer.
@@ -1278,7 +1278,7 @@ package struct ReplySchedule: Hashable, Sendable, ProtoMessage {
 
     package init(
         entry: UInt64 = 0,
-        author: PrincipalID,
+        author: UserID,
         role: Role,
         sendAt: Timestamp,
         holdReason: HoldReason? = nil
@@ -1449,7 +1449,7 @@ package struct Milestone: Hashable, Sendable, ProtoMessage {
     package var at: Timestamp
     package var queue: QueueID
     package var team: TeamID
-    package var agent: PrincipalID?
+    package var agent: UserID?
     package var value: UInt8
     /// For a first response or a resolution, the time since the creation in which the queue was closed.
     package var closedTime: TimeSpan
@@ -1459,7 +1459,7 @@ package struct Milestone: Hashable, Sendable, ProtoMessage {
         at: Timestamp,
         queue: QueueID,
         team: TeamID,
-        agent: PrincipalID? = nil,
+        agent: UserID? = nil,
         value: UInt8,
         closedTime: TimeSpan = .seconds(0)
     ) {
@@ -1586,7 +1586,7 @@ package struct LiveChatRecord: Hashable, Sendable, ProtoMessage {
     package var setsPending: Bool
     /// The ID in the visitor's tokens: a digest of the key that began the chat. All their devices
     /// share it, and with it their limits and their follow-up. Nil for a sample.
-    package var holder: PrincipalID?
+    package var holder: UserID?
     /// True if the chat began as a guest's, who then signed in. The guest's key opens it no more.
     package var wasGuests: Bool
     /// True if the chat is over because the visitor has ended it.
@@ -1602,7 +1602,7 @@ package struct LiveChatRecord: Hashable, Sendable, ProtoMessage {
         emailAt: Timestamp? = nil,
         mailDomain: String = "",
         setsPending: Bool = false,
-        holder: PrincipalID? = nil,
+        holder: UserID? = nil,
         wasGuests: Bool = false,
         isEndedByVisitor: Bool = false
     ) {
@@ -1793,7 +1793,7 @@ package struct PhoneCallRecord: Hashable, Sendable, ProtoMessage, CustomReflecta
         internal var startedAt: Timestamp
         internal var answeredAt: Timestamp?
         internal var endedAt: Timestamp?
-        internal var agent: PrincipalID?
+        internal var agent: UserID?
         internal var answeringNumber: String
         internal var hasVoicemail: Bool
         internal var isTimedOut: Bool
@@ -1803,7 +1803,7 @@ package struct PhoneCallRecord: Hashable, Sendable, ProtoMessage, CustomReflecta
         internal var dialledNumbers: [String]
         internal var leg: String
         internal var formerLeg: String
-        internal var aiAgent: PrincipalID?
+        internal var aiAgent: UserID?
 
         internal init(
             id: String = "",
@@ -1811,7 +1811,7 @@ package struct PhoneCallRecord: Hashable, Sendable, ProtoMessage, CustomReflecta
             startedAt: Timestamp,
             answeredAt: Timestamp? = nil,
             endedAt: Timestamp? = nil,
-            agent: PrincipalID? = nil,
+            agent: UserID? = nil,
             answeringNumber: String = "",
             hasVoicemail: Bool = false,
             isTimedOut: Bool = false,
@@ -1821,7 +1821,7 @@ package struct PhoneCallRecord: Hashable, Sendable, ProtoMessage, CustomReflecta
             dialledNumbers: [String] = [],
             leg: String = "",
             formerLeg: String = "",
-            aiAgent: PrincipalID? = nil
+            aiAgent: UserID? = nil
         ) {
             self.id = id
             self.isOutbound = isOutbound
@@ -1922,7 +1922,7 @@ package struct PhoneCallRecord: Hashable, Sendable, ProtoMessage, CustomReflecta
         get { box.value.endedAt }
         _modify { Box.makeUnique(&box); yield &box.value.endedAt }
     }
-    package var agent: PrincipalID? {
+    package var agent: UserID? {
         get { box.value.agent }
         _modify { Box.makeUnique(&box); yield &box.value.agent }
     }
@@ -1970,7 +1970,7 @@ package struct PhoneCallRecord: Hashable, Sendable, ProtoMessage, CustomReflecta
         _modify { Box.makeUnique(&box); yield &box.value.formerLeg }
     }
     /// The AI agent that has answered the call, also if the call has gone on to a person.
-    package var aiAgent: PrincipalID? {
+    package var aiAgent: UserID? {
         get { box.value.aiAgent }
         _modify { Box.makeUnique(&box); yield &box.value.aiAgent }
     }
@@ -1981,7 +1981,7 @@ package struct PhoneCallRecord: Hashable, Sendable, ProtoMessage, CustomReflecta
         startedAt: Timestamp,
         answeredAt: Timestamp? = nil,
         endedAt: Timestamp? = nil,
-        agent: PrincipalID? = nil,
+        agent: UserID? = nil,
         answeringNumber: String = "",
         hasVoicemail: Bool = false,
         isTimedOut: Bool = false,
@@ -1991,7 +1991,7 @@ package struct PhoneCallRecord: Hashable, Sendable, ProtoMessage, CustomReflecta
         dialledNumbers: [String] = [],
         leg: String = "",
         formerLeg: String = "",
-        aiAgent: PrincipalID? = nil
+        aiAgent: UserID? = nil
     ) {
         box = Box(Fields(id: id, isOutbound: isOutbound, startedAt: startedAt, answeredAt: answeredAt, endedAt: endedAt, agent: agent, answeringNumber: answeringNumber, hasVoicemail: hasVoicemail, isTimedOut: isTimedOut, spokeAt: spokeAt, movedAt: movedAt, isUnattended: isUnattended, dialledNumbers: dialledNumbers, leg: leg, formerLeg: formerLeg, aiAgent: aiAgent))
     }
@@ -2034,7 +2034,7 @@ package struct CaseLinkRecord: Hashable, Sendable, ProtoMessage {
 }
 
 /// A queue and its team, as read from the directory when the command was validated.
-package struct QueueFacts: Hashable, Sendable, ProtoMessage {
+package struct QueueRef: Hashable, Sendable, ProtoMessage {
     package var id: QueueID
     package var team: TeamID
 
@@ -2140,32 +2140,32 @@ package struct Deletion: Hashable, Sendable, ProtoMessage {
 package struct LastMessageRecord: Hashable, Sendable, ProtoMessage {
     /// The start of the message, as one line. Markdown keeps its line breaks, which are markup.
     package var text: String
-    /// The author's principal ID. For a third party's mail, this is the plain mail address. For staff
+    /// The author's user ID. For a third party's mail, this is the plain mail address. For staff
     /// in a chat, it is their chat name. Empty if staff entered the message on the customer's behalf.
-    package var from: PrincipalID
+    package var from: UserID
     /// True if the message counts as coming from the customer rather than from staff.
-    package var isCustomers: Bool
-    package var at: Timestamp
+    package var fromCustomer: Bool
+    package var createdAt: Timestamp
     package var isMarkdown: Bool
 
     package init(
         text: String = "",
-        from: PrincipalID,
-        isCustomers: Bool = false,
-        at: Timestamp,
+        from: UserID,
+        fromCustomer: Bool = false,
+        createdAt: Timestamp,
         isMarkdown: Bool = false
     ) {
         self.text = text
         self.from = from
-        self.isCustomers = isCustomers
-        self.at = at
+        self.fromCustomer = fromCustomer
+        self.createdAt = createdAt
         self.isMarkdown = isMarkdown
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
         writer.plain(205, self.isMarkdown)
-        writer.plain(4, self.at)
-        writer.plain(3, self.isCustomers)
+        writer.plain(4, self.createdAt)
+        writer.plain(3, self.fromCustomer)
         writer.plain(2, self.from)
         writer.plain(1, self.text)
     }
@@ -2173,16 +2173,16 @@ package struct LastMessageRecord: Hashable, Sendable, ProtoMessage {
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.text = try reader.plain(1)
         self.from = try reader.plain(2)
-        self.isCustomers = try reader.plain(3)
-        self.at = try reader.plain(4)
+        self.fromCustomer = try reader.plain(3)
+        self.createdAt = try reader.plain(4)
         self.isMarkdown = try reader.plain(205)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
         guard left.text.hasSameBytes(as: right.text) else { return false }
         guard left.from == right.from else { return false }
-        guard left.isCustomers == right.isCustomers else { return false }
-        guard left.at == right.at else { return false }
+        guard left.fromCustomer == right.fromCustomer else { return false }
+        guard left.createdAt == right.createdAt else { return false }
         guard left.isMarkdown == right.isMarkdown else { return false }
         return true
     }
@@ -2236,9 +2236,9 @@ package struct NoReplyWait: Hashable, Sendable, ProtoMessage {
 }
 
 /// An alert that a rule raises when a case needs a supervisor's help. Supervisors are notified, and
-/// the case is served before others of the same priority. The owner keeps the case.
+/// the case is served before others of the same priority. The assignee keeps the case.
 package struct SupervisorAlertRecord: Hashable, Sendable, ProtoMessage {
-    package var reason: HelpReason
+    package var reason: AlertReason
     package var since: Timestamp
     /// True if the alert is no longer active, because a supervisor dismissed it or the urgent case was
     /// answered. An inactive alert is kept while its cause exists, to prevent a second alert for the
@@ -2246,7 +2246,7 @@ package struct SupervisorAlertRecord: Hashable, Sendable, ProtoMessage {
     package var isOver: Bool
 
     package init(
-        reason: HelpReason,
+        reason: AlertReason,
         since: Timestamp,
         isOver: Bool = false
     ) {
@@ -2273,15 +2273,15 @@ package struct SupervisorAlertRecord: Hashable, Sendable, ProtoMessage {
 /// queue.
 package struct QueueMove: Hashable, Sendable, ProtoMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
-        internal var by: PrincipalID
+        internal var by: UserID
         internal var at: Timestamp
         internal var status: CaseStatus
-        internal var owner: PrincipalID?
-        internal var ownerRole: Role?
-        internal var queue: QueueFacts
+        internal var assignee: UserID?
+        internal var assigneeRole: Role?
+        internal var queue: QueueRef
         internal var queuedAt: Timestamp
         internal var returnedFrom: Role?
-        internal var alsoFor: [QueueFacts]
+        internal var alsoFor: [QueueRef]
         internal var escalation: Escalation?
         internal var assignedFrom: CaseStatus?
         internal var parkedReason: String?
@@ -2291,15 +2291,15 @@ package struct QueueMove: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var wasHandedOn: Bool
 
         internal init(
-            by: PrincipalID,
+            by: UserID,
             at: Timestamp,
             status: CaseStatus,
-            owner: PrincipalID? = nil,
-            ownerRole: Role? = nil,
-            queue: QueueFacts,
+            assignee: UserID? = nil,
+            assigneeRole: Role? = nil,
+            queue: QueueRef,
             queuedAt: Timestamp,
             returnedFrom: Role? = nil,
-            alsoFor: [QueueFacts] = [],
+            alsoFor: [QueueRef] = [],
             escalation: Escalation? = nil,
             assignedFrom: CaseStatus? = nil,
             parkedReason: String? = nil,
@@ -2311,8 +2311,8 @@ package struct QueueMove: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.by = by
             self.at = at
             self.status = status
-            self.owner = owner
-            self.ownerRole = ownerRole
+            self.assignee = assignee
+            self.assigneeRole = assigneeRole
             self.queue = queue
             self.queuedAt = queuedAt
             self.returnedFrom = returnedFrom
@@ -2338,8 +2338,8 @@ package struct QueueMove: Hashable, Sendable, ProtoMessage, CustomReflectable {
             writer.optional(8, self.returnedFrom)
             writer.plain(7, self.queuedAt)
             writer.plain(6, self.queue)
-            writer.optional(5, self.ownerRole)
-            writer.optional(4, self.owner)
+            writer.optional(5, self.assigneeRole)
+            writer.optional(4, self.assignee)
             writer.plain(3, self.status)
             writer.plain(2, self.at)
             writer.plain(1, self.by)
@@ -2349,8 +2349,8 @@ package struct QueueMove: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.by = try reader.plain(1)
             self.at = try reader.plain(2)
             self.status = try reader.plain(3)
-            self.owner = try reader.optional(4)
-            self.ownerRole = try reader.optional(5)
+            self.assignee = try reader.optional(4)
+            self.assigneeRole = try reader.optional(5)
             self.queue = try reader.plain(6)
             self.queuedAt = try reader.plain(7)
             self.returnedFrom = try reader.optional(8)
@@ -2368,8 +2368,8 @@ package struct QueueMove: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.by == right.by else { return false }
             guard left.at == right.at else { return false }
             guard left.status == right.status else { return false }
-            guard left.owner == right.owner else { return false }
-            guard left.ownerRole == right.ownerRole else { return false }
+            guard left.assignee == right.assignee else { return false }
+            guard left.assigneeRole == right.assigneeRole else { return false }
             guard left.queue == right.queue else { return false }
             guard left.queuedAt == right.queuedAt else { return false }
             guard left.returnedFrom == right.returnedFrom else { return false }
@@ -2387,7 +2387,7 @@ package struct QueueMove: Hashable, Sendable, ProtoMessage, CustomReflectable {
 
     var box: Box<Fields>
 
-    package var by: PrincipalID {
+    package var by: UserID {
         get { box.value.by }
         _modify { Box.makeUnique(&box); yield &box.value.by }
     }
@@ -2399,15 +2399,15 @@ package struct QueueMove: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.status }
         _modify { Box.makeUnique(&box); yield &box.value.status }
     }
-    package var owner: PrincipalID? {
-        get { box.value.owner }
-        _modify { Box.makeUnique(&box); yield &box.value.owner }
+    package var assignee: UserID? {
+        get { box.value.assignee }
+        _modify { Box.makeUnique(&box); yield &box.value.assignee }
     }
-    package var ownerRole: Role? {
-        get { box.value.ownerRole }
-        _modify { Box.makeUnique(&box); yield &box.value.ownerRole }
+    package var assigneeRole: Role? {
+        get { box.value.assigneeRole }
+        _modify { Box.makeUnique(&box); yield &box.value.assigneeRole }
     }
-    package var queue: QueueFacts {
+    package var queue: QueueRef {
         get { box.value.queue }
         _modify { Box.makeUnique(&box); yield &box.value.queue }
     }
@@ -2420,7 +2420,7 @@ package struct QueueMove: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.returnedFrom }
         _modify { Box.makeUnique(&box); yield &box.value.returnedFrom }
     }
-    package var alsoFor: [QueueFacts] {
+    package var alsoFor: [QueueRef] {
         get { box.value.alsoFor }
         _modify { Box.makeUnique(&box); yield &box.value.alsoFor }
     }
@@ -2455,15 +2455,15 @@ package struct QueueMove: Hashable, Sendable, ProtoMessage, CustomReflectable {
     }
 
     package init(
-        by: PrincipalID,
+        by: UserID,
         at: Timestamp,
         status: CaseStatus,
-        owner: PrincipalID? = nil,
-        ownerRole: Role? = nil,
-        queue: QueueFacts,
+        assignee: UserID? = nil,
+        assigneeRole: Role? = nil,
+        queue: QueueRef,
         queuedAt: Timestamp,
         returnedFrom: Role? = nil,
-        alsoFor: [QueueFacts] = [],
+        alsoFor: [QueueRef] = [],
         escalation: Escalation? = nil,
         assignedFrom: CaseStatus? = nil,
         parkedReason: String? = nil,
@@ -2472,7 +2472,7 @@ package struct QueueMove: Hashable, Sendable, ProtoMessage, CustomReflectable {
         dueAt: Timestamp? = nil,
         wasHandedOn: Bool = false
     ) {
-        box = Box(Fields(by: by, at: at, status: status, owner: owner, ownerRole: ownerRole, queue: queue, queuedAt: queuedAt, returnedFrom: returnedFrom, alsoFor: alsoFor, escalation: escalation, assignedFrom: assignedFrom, parkedReason: parkedReason, pendingReason: pendingReason, noReply: noReply, dueAt: dueAt, wasHandedOn: wasHandedOn))
+        box = Box(Fields(by: by, at: at, status: status, assignee: assignee, assigneeRole: assigneeRole, queue: queue, queuedAt: queuedAt, returnedFrom: returnedFrom, alsoFor: alsoFor, escalation: escalation, assignedFrom: assignedFrom, parkedReason: parkedReason, pendingReason: pendingReason, noReply: noReply, dueAt: dueAt, wasHandedOn: wasHandedOn))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -2572,13 +2572,13 @@ package struct QueueService: Hashable, Sendable, ProtoMessage {
     /// Only these hours count towards a service-level deadline.
     package var hours: OpeningHours
     /// If true, supervisors are alerted when a case misses a deadline.
-    package var callsForHelp: Bool
+    package var alertWhenOverdue: Bool
     /// The rule for customers who do not reply.
     package var noReply: NoReplyRule
     /// The queue's team. It is set only in the copy of these rules that a shard stores. When the team
     /// changes, the queue's cases move to the new team.
     package var team: TeamID?
-    /// If true, a case stays open after its owner's reply instead of becoming pending.
+    /// If true, a case stays open after its assignee's reply instead of becoming pending.
     package var keepsOpen: Bool
     /// For a queue without `levels`, those of other cases in the same lists. They promise nothing,
     /// and only give its cases their place: see `CaseRecord.stand_in_due_at`.
@@ -2587,7 +2587,7 @@ package struct QueueService: Hashable, Sendable, ProtoMessage {
     package init(
         levels: [ServiceLevel] = [],
         hours: OpeningHours = OpeningHours(),
-        callsForHelp: Bool = false,
+        alertWhenOverdue: Bool = false,
         noReply: NoReplyRule = NoReplyRule(),
         team: TeamID? = nil,
         keepsOpen: Bool = false,
@@ -2595,7 +2595,7 @@ package struct QueueService: Hashable, Sendable, ProtoMessage {
     ) {
         self.levels = levels
         self.hours = hours
-        self.callsForHelp = callsForHelp
+        self.alertWhenOverdue = alertWhenOverdue
         self.noReply = noReply
         self.team = team
         self.keepsOpen = keepsOpen
@@ -2607,7 +2607,7 @@ package struct QueueService: Hashable, Sendable, ProtoMessage {
         writer.plain(65, self.keepsOpen)
         writer.optional(5, self.team)
         writer.plain(4, self.noReply)
-        writer.plain(3, self.callsForHelp)
+        writer.plain(3, self.alertWhenOverdue)
         writer.plain(2, self.hours)
         writer.repeated(1, self.levels)
     }
@@ -2615,7 +2615,7 @@ package struct QueueService: Hashable, Sendable, ProtoMessage {
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.levels = try reader.repeated(1)
         self.hours = try reader.plain(2)
-        self.callsForHelp = try reader.plain(3)
+        self.alertWhenOverdue = try reader.plain(3)
         self.noReply = try reader.plain(4)
         self.team = try reader.optional(5)
         self.keepsOpen = try reader.plain(65)
@@ -2631,7 +2631,7 @@ package struct NoReplyRule: Hashable, Sendable, ProtoMessage {
     package var remindsAfter: TimeSpan?
     /// The text of the reminder. Empty selects the default text.
     package var reminder: String
-    /// How long to wait for a reply before the case returns to its owner. Only working
+    /// How long to wait for a reply before the case returns to its assignee. Only working
     /// time counts, as for `reminds_after`.
     package var endsAfter: TimeSpan
 
@@ -2743,7 +2743,7 @@ package struct OpeningHours: Hashable, Sendable, ProtoMessage {
     /// The hours as the user entered them, for example `mon-fri 08:00-17:00`.
     package var text: String
     /// The name of the time zone.
-    package var zone: String
+    package var timeZone: String
     /// The weekdays, starting with Monday, each with ascending intervals. Empty means always open,
     /// even on holidays.
     package var week: [OpeningHours.Day]
@@ -2754,13 +2754,13 @@ package struct OpeningHours: Hashable, Sendable, ProtoMessage {
 
     package init(
         text: String = "",
-        zone: String = "",
+        timeZone: String = "",
         week: [OpeningHours.Day] = [],
         holidays: [Int64] = [],
         offsets: [OpeningHours.Offset] = []
     ) {
         self.text = text
-        self.zone = zone
+        self.timeZone = timeZone
         self.week = week
         self.holidays = holidays
         self.offsets = offsets
@@ -2770,13 +2770,13 @@ package struct OpeningHours: Hashable, Sendable, ProtoMessage {
         writer.repeated(5, self.offsets)
         writer.repeated(4, self.holidays)
         writer.repeated(3, self.week)
-        writer.plain(2, self.zone)
+        writer.plain(2, self.timeZone)
         writer.plain(1, self.text)
     }
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.text = try reader.plain(1)
-        self.zone = try reader.plain(2)
+        self.timeZone = try reader.plain(2)
         self.week = try reader.repeated(3)
         self.holidays = try reader.repeated(4)
         self.offsets = try reader.repeated(5)
@@ -2784,7 +2784,7 @@ package struct OpeningHours: Hashable, Sendable, ProtoMessage {
 
     package static func == (left: Self, right: Self) -> Bool {
         guard left.text.hasSameBytes(as: right.text) else { return false }
-        guard left.zone.hasSameBytes(as: right.zone) else { return false }
+        guard left.timeZone.hasSameBytes(as: right.timeZone) else { return false }
         guard left.week == right.week else { return false }
         guard left.holidays == right.holidays else { return false }
         guard left.offsets == right.offsets else { return false }

@@ -8,8 +8,8 @@ package enum ActionName: UInt8, ProtoEnumeration {
     package typealias RawValue = UInt8
 
     case create = 1
-    case createAsOwner = 2
-    case comment = 3
+    case createAssigned = 2
+    case reply = 3
     case automaticReply = 4
     case note = 5
     case assign = 6
@@ -17,12 +17,12 @@ package enum ActionName: UInt8, ProtoEnumeration {
     case decline = 8
     case assignToMe = 9
     case escalate = 10
-    case callForHelp = 11
+    case supervisorAlert = 11
     case park = 12
     case requestInfo = 13
-    case waitForExternal = 14
+    case waitOnThirdParty = 14
     case resume = 15
-    case proposeSolution = 16
+    case resolve = 16
     case acceptSolution = 17
     case rejectSolution = 18
     case reopen = 19
@@ -37,21 +37,21 @@ package enum ActionName: UInt8, ProtoEnumeration {
     case removeTag = 28
     case link = 29
     case attachInteraction = 30
-    case submitSurvey = 31
+    case rate = 31
     case closeByTimer = 32
     case archive = 33
     case delivered = 34
     case deliveryFailed = 35
-    case serviceLevel = 36
+    case sla = 36
     case restore = 37
     case erase = 38
     case withdraw = 39
     case draft = 40
     case remind = 43
-    case noAnswer = 44
+    case noReply = 44
     case markRead = 45
-    case helped = 46
-    case takeBack = 47
+    case dismissAlert = 46
+    case undoTransfer = 47
     case followQueue = 48
     case markSender = 49
     case split = 50
@@ -65,9 +65,9 @@ package enum ActionName: UInt8, ProtoEnumeration {
     case receiveMerge = 142
     case unlinkMerge = 143
     case redact = 145
-    case scheduleReply = 150
-    case sendScheduledReply = 151
-    case cancelScheduledReply = 152
+    case sendLater = 150
+    case sendNow = 151
+    case cancelSend = 152
     case holdReply = 153
     case signIn = 240
     case endChat = 241
@@ -75,8 +75,8 @@ package enum ActionName: UInt8, ProtoEnumeration {
     package var label: String {
         switch self {
         case .create: "create"
-        case .createAsOwner: "create_as_owner"
-        case .comment: "comment"
+        case .createAssigned: "create_assigned"
+        case .reply: "reply"
         case .automaticReply: "automatic_reply"
         case .note: "note"
         case .assign: "assign"
@@ -84,12 +84,12 @@ package enum ActionName: UInt8, ProtoEnumeration {
         case .decline: "decline"
         case .assignToMe: "assign_to_me"
         case .escalate: "escalate"
-        case .callForHelp: "call_for_help"
+        case .supervisorAlert: "supervisor_alert"
         case .park: "park"
         case .requestInfo: "request_info"
-        case .waitForExternal: "wait_for_external"
+        case .waitOnThirdParty: "wait_on_third_party"
         case .resume: "resume"
-        case .proposeSolution: "propose_solution"
+        case .resolve: "resolve"
         case .acceptSolution: "accept_solution"
         case .rejectSolution: "reject_solution"
         case .reopen: "reopen"
@@ -104,21 +104,21 @@ package enum ActionName: UInt8, ProtoEnumeration {
         case .removeTag: "remove_tag"
         case .link: "link"
         case .attachInteraction: "attach_interaction"
-        case .submitSurvey: "submit_survey"
+        case .rate: "rate"
         case .closeByTimer: "close_by_timer"
         case .archive: "archive"
         case .delivered: "delivered"
         case .deliveryFailed: "delivery_failed"
-        case .serviceLevel: "service_level"
+        case .sla: "sla"
         case .restore: "restore"
         case .erase: "erase"
         case .withdraw: "withdraw"
         case .draft: "draft"
         case .remind: "remind"
-        case .noAnswer: "no_answer"
+        case .noReply: "no_reply"
         case .markRead: "mark_read"
-        case .helped: "helped"
-        case .takeBack: "take_back"
+        case .dismissAlert: "dismiss_alert"
+        case .undoTransfer: "undo_transfer"
         case .followQueue: "follow_queue"
         case .markSender: "mark_sender"
         case .split: "split"
@@ -132,9 +132,9 @@ package enum ActionName: UInt8, ProtoEnumeration {
         case .receiveMerge: "receive_merge"
         case .unlinkMerge: "unlink_merge"
         case .redact: "redact"
-        case .scheduleReply: "schedule_reply"
-        case .sendScheduledReply: "send_scheduled_reply"
-        case .cancelScheduledReply: "cancel_scheduled_reply"
+        case .sendLater: "send_later"
+        case .sendNow: "send_now"
+        case .cancelSend: "cancel_send"
         case .holdReply: "hold_reply"
         case .signIn: "sign_in"
         case .endChat: "end_chat"
@@ -175,17 +175,17 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         internal var reopenWindow: TimeSpan
         internal var retention: Retention?
         internal var shardCount: UInt32
-        internal var escalationQueue: QueueFacts?
-        internal var mail: MailFacts?
-        internal var assignment: AssignmentFacts?
+        internal var escalationQueue: QueueRef?
+        internal var mail: MailContext?
+        internal var assignment: AssignmentContext?
         internal var copies: CopyChoice
         internal var clusterVersion: ClusterVersion
         internal var claim: ContactClaim?
-        internal var files: [Attachment]
+        internal var attachments: [Attachment]
         internal var setsPending: Bool
         internal var titleFromLine: String
         internal var lineTriggers: LineTriggers?
-        internal var chat: ChatFacts?
+        internal var chat: ChatContext?
         internal var articles: ArticleUse?
         internal var handOver: HandOverReason?
         internal var named: [Actor]
@@ -202,17 +202,17 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             reopenWindow: TimeSpan = .days(7),
             retention: Retention? = nil,
             shardCount: UInt32 = 0,
-            escalationQueue: QueueFacts? = nil,
-            mail: MailFacts? = nil,
-            assignment: AssignmentFacts? = nil,
+            escalationQueue: QueueRef? = nil,
+            mail: MailContext? = nil,
+            assignment: AssignmentContext? = nil,
             copies: CopyChoice = CopyChoice(),
             clusterVersion: ClusterVersion = .first,
             claim: ContactClaim? = nil,
-            files: [Attachment] = [],
+            attachments: [Attachment] = [],
             setsPending: Bool = false,
             titleFromLine: String = "",
             lineTriggers: LineTriggers? = nil,
-            chat: ChatFacts? = nil,
+            chat: ChatContext? = nil,
             articles: ArticleUse? = nil,
             handOver: HandOverReason? = nil,
             named: [Actor] = [],
@@ -234,7 +234,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.copies = copies
             self.clusterVersion = clusterVersion
             self.claim = claim
-            self.files = files
+            self.attachments = attachments
             self.setsPending = setsPending
             self.titleFromLine = titleFromLine
             self.lineTriggers = lineTriggers
@@ -258,7 +258,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             writer.optional(95, self.chat)
             writer.plain(90, self.titleFromLine)
             writer.plain(65, self.setsPending)
-            writer.repeated(15, self.files)
+            writer.repeated(15, self.attachments)
             writer.optional(14, self.claim)
             writer.plain(13, self.clusterVersion)
             writer.plain(12, self.copies)
@@ -290,7 +290,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.copies = try reader.plain(12)
             self.clusterVersion = try reader.plain(13)
             self.claim = try reader.optional(14)
-            self.files = try reader.repeated(15)
+            self.attachments = try reader.repeated(15)
             self.setsPending = try reader.plain(65)
             self.titleFromLine = try reader.plain(90)
             self.chat = try reader.optional(95)
@@ -318,7 +318,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             guard left.copies == right.copies else { return false }
             guard left.clusterVersion == right.clusterVersion else { return false }
             guard left.claim == right.claim else { return false }
-            guard left.files == right.files else { return false }
+            guard left.attachments == right.attachments else { return false }
             guard left.setsPending == right.setsPending else { return false }
             guard left.titleFromLine.hasSameBytes(as: right.titleFromLine) else { return false }
             guard left.lineTriggers == right.lineTriggers else { return false }
@@ -376,17 +376,17 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         _modify { Box.makeUnique(&box); yield &box.value.shardCount }
     }
     /// The target queue of an escalation, if it differs from the case's queue.
-    package var escalationQueue: QueueFacts? {
+    package var escalationQueue: QueueRef? {
         get { box.value.escalationQueue }
         _modify { Box.makeUnique(&box); yield &box.value.escalationQueue }
     }
     /// The data needed to send public messages by mail. Nil if the cluster sends no mail.
-    package var mail: MailFacts? {
+    package var mail: MailContext? {
         get { box.value.mail }
         _modify { Box.makeUnique(&box); yield &box.value.mail }
     }
-    /// Set if the command gives the case an owner.
-    package var assignment: AssignmentFacts? {
+    /// Set if the command gives the case an assignee.
+    package var assignment: AssignmentContext? {
         get { box.value.assignment }
         _modify { Box.makeUnique(&box); yield &box.value.assignment }
     }
@@ -410,11 +410,11 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
     }
     /// Files that were uploaded to this shard. They are attached to the last message or note that the
     /// command adds.
-    package var files: [Attachment] {
-        get { box.value.files }
-        _modify { Box.makeUnique(&box); yield &box.value.files }
+    package var attachments: [Attachment] {
+        get { box.value.attachments }
+        _modify { Box.makeUnique(&box); yield &box.value.attachments }
     }
-    /// If true, the owner's public comment makes the case pending, unless its queue keeps cases open.
+    /// If true, the assignee's public comment makes the case pending, unless its queue keeps cases open.
     package var setsPending: Bool {
         get { box.value.setsPending }
         _modify { Box.makeUnique(&box); yield &box.value.setsPending }
@@ -431,7 +431,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         _modify { Box.makeUnique(&box); yield &box.value.lineTriggers }
     }
     /// Set for staff's commands. It matters only if the case is a live chat.
-    package var chat: ChatFacts? {
+    package var chat: ChatContext? {
         get { box.value.chat }
         _modify { Box.makeUnique(&box); yield &box.value.chat }
     }
@@ -476,17 +476,17 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         reopenWindow: TimeSpan = .days(7),
         retention: Retention? = nil,
         shardCount: UInt32 = 0,
-        escalationQueue: QueueFacts? = nil,
-        mail: MailFacts? = nil,
-        assignment: AssignmentFacts? = nil,
+        escalationQueue: QueueRef? = nil,
+        mail: MailContext? = nil,
+        assignment: AssignmentContext? = nil,
         copies: CopyChoice = CopyChoice(),
         clusterVersion: ClusterVersion = .first,
         claim: ContactClaim? = nil,
-        files: [Attachment] = [],
+        attachments: [Attachment] = [],
         setsPending: Bool = false,
         titleFromLine: String = "",
         lineTriggers: LineTriggers? = nil,
-        chat: ChatFacts? = nil,
+        chat: ChatContext? = nil,
         articles: ArticleUse? = nil,
         handOver: HandOverReason? = nil,
         named: [Actor] = [],
@@ -494,7 +494,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         changes: CaseChanges? = nil,
         seenVersion: UInt64? = nil
     ) {
-        box = Box(Fields(actor: actor, target: target, action: action, expectedVersion: expectedVersion, salt: salt, reopenWindow: reopenWindow, retention: retention, shardCount: shardCount, escalationQueue: escalationQueue, mail: mail, assignment: assignment, copies: copies, clusterVersion: clusterVersion, claim: claim, files: files, setsPending: setsPending, titleFromLine: titleFromLine, lineTriggers: lineTriggers, chat: chat, articles: articles, handOver: handOver, named: named, isScheduled: isScheduled, changes: changes, seenVersion: seenVersion))
+        box = Box(Fields(actor: actor, target: target, action: action, expectedVersion: expectedVersion, salt: salt, reopenWindow: reopenWindow, retention: retention, shardCount: shardCount, escalationQueue: escalationQueue, mail: mail, assignment: assignment, copies: copies, clusterVersion: clusterVersion, claim: claim, attachments: attachments, setsPending: setsPending, titleFromLine: titleFromLine, lineTriggers: lineTriggers, chat: chat, articles: articles, handOver: handOver, named: named, isScheduled: isScheduled, changes: changes, seenVersion: seenVersion))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -509,8 +509,8 @@ package struct CaseChanges: Hashable, Sendable, ProtoMessage {
     package var priority: Priority?
     package var addTags: [String]
     package var removeTags: [String]
-    package var queue: QueueFacts?
-    package var assignee: AgentFacts?
+    package var queue: QueueRef?
+    package var assignee: AgentInfo?
     /// If true, a case that has an assignee goes back to its queue.
     package var unassigns: Bool
     /// True for a macro. Its text is a plain reply on a case that has the macro's status already, and its
@@ -521,8 +521,8 @@ package struct CaseChanges: Hashable, Sendable, ProtoMessage {
         priority: Priority? = nil,
         addTags: [String] = [],
         removeTags: [String] = [],
-        queue: QueueFacts? = nil,
-        assignee: AgentFacts? = nil,
+        queue: QueueRef? = nil,
+        assignee: AgentInfo? = nil,
         unassigns: Bool = false,
         isMacro: Bool = false
     ) {
@@ -568,7 +568,7 @@ package struct CaseChanges: Hashable, Sendable, ProtoMessage {
 }
 
 /// A node's data for a reply in a live chat.
-package struct ChatFacts: Hashable, Sendable, ProtoMessage {
+package struct ChatContext: Hashable, Sendable, ProtoMessage {
     /// The setting `chat-email-delay`.
     package var emailDelay: TimeSpan
     /// True if the node has heard that the visitor has left.
@@ -632,7 +632,7 @@ package struct ChatReply: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// The deduplication key and content hash of an incoming mail, chat or call. The principal in the
+/// The deduplication key and content hash of an incoming mail, chat or call. The user in the
 /// command's `IdempotencyScope` identifies the channel.
 package struct ContactClaim: Hashable, Sendable, ProtoMessage {
     package var key: String
@@ -668,7 +668,7 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
     /// Creates a case.
     indirect case create(NewCase)
     /// A public comment by the requester, by staff, or by a third party through intake.
-    indirect case comment(CaseMessage)
+    indirect case reply(CaseMessage)
     /// An automatic reply received by intake. It is stored as a note and does not change the status.
     case automaticReply(CaseMessage)
     /// An internal note.
@@ -676,30 +676,30 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
     /// A reply drafted by an AI agent. A human decides whether to send it.
     case draft(String)
     /// Assigns the case to an agent.
-    case assign(AgentFacts, reason: String = "")
-    /// The owner starts work on the case.
+    case assign(AgentInfo, reason: String = "")
+    /// The assignee starts work on the case.
     case accept
-    /// The owner declines an offered case.
+    /// The assignee declines an offered case.
     case decline(reason: String)
-    /// The actor takes the case from its queue, from an AI agent or from an absent owner.
+    /// The actor takes the case from its queue, from an AI agent or from an absent assignee.
     case assignToMe
     /// Escalates the case. An AI agent's summary is stored as a note.
     case escalate(reason: String, target: EscalationTarget, summary: String)
     /// The system alerts supervisors, because the case is urgent or has missed a service-level
     /// deadline.
-    case callForHelp(HelpReason)
+    case supervisorAlert(AlertReason)
     /// A supervisor marks the case's alert (its "call for help") as handled.
-    case helped
+    case dismissAlert
     /// Puts the case on hold for internal input, optionally until a given time.
     case park(reason: String, until: Timestamp?)
     /// Asks the requester a question.
     case requestInfo(question: String)
     /// Waits for an external party.
-    case waitForExternal(party: String, reason: String)
+    case waitOnThirdParty(party: String, reason: String)
     /// Resumes work on the case.
     case resume
     /// Proposes a solution, with a note for staff and a message for the requester.
-    case proposeSolution(note: String, message: String)
+    case resolve(note: String, message: String)
     /// The requester accepts the solution, with an optional comment.
     case acceptSolution(words: String = "")
     /// The requester rejects the solution.
@@ -711,16 +711,16 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
     /// Closes the case. The close notes are for staff; a requester provides none.
     case close(notes: String)
     /// Moves the case to another queue.
-    case transferToQueue(QueueFacts, reason: String)
+    case transferToQueue(QueueRef, reason: String)
     /// Undoes the actor's recent move of the case to another queue.
-    case takeBack
+    case undoTransfer
     /// Moves the case to another team after its queue was reassigned to that team.
     case followQueue(TeamID)
     /// Transfers the case to another agent.
-    case transferToAgent(AgentFacts, reason: String)
+    case transferToAgent(AgentInfo, reason: String)
     /// A supervisor reassigns the case to any agent.
-    case reassign(AgentFacts, reason: String)
-    /// Releases the case because its owner was removed from the directory.
+    case reassign(AgentInfo, reason: String)
+    /// Releases the case because its assignee was removed from the directory.
     case release(note: String)
     /// Moves the case to the bin.
     case delete(reason: String)
@@ -742,14 +742,14 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
     /// Attaches a contact that needs no reply, such as a recorded call or a chat.
     case attachInteraction(Interaction, text: String)
     /// Records or replaces the requester's rating of a resolved or closed case.
-    case submitSurvey(Survey)
+    case rate(SatisfactionRating)
     /// The coordinator closes a resolved case that got no reply. `asOf` is the time at which the
     /// coordinator checked for due timers.
     case closeByTimer(asOf: Timestamp)
     /// The coordinator reminds a customer who hasn't answered.
     case remind
     /// The wait for a reply has timed out. The case becomes active again or is resolved.
-    case noAnswer
+    case noReply
     /// The coordinator archives a case that was closed before the nightly run's cutoff time.
     case archive(boundary: Timestamp)
     /// The relay accepted a mail to the customer.
@@ -757,12 +757,12 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
     /// The relay did not accept a mail, or the mail bounced.
     case deliveryFailed(DeliveryReport)
     /// Marks a service-level deadline as near or missed.
-    case serviceLevel(ServiceGoal)
+    case sla(ServiceGoal)
     /// Classifies a mail sender on this case, for example as the customer, a participant or a
     /// machine.
     case markSender(Sender)
     /// Splits one message off into a new, linked case.
-    case split(entry: UInt64, defaultQueue: QueueFacts)
+    case split(entry: UInt64, defaultQueue: QueueRef)
     /// Records a reviewer's rating and remarks.
     case review(Review)
     /// Mails a message of the case to a third party.
@@ -774,7 +774,7 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
     /// The second step of a merge: closes the source. `CaseMerger` runs the steps.
     indirect case merge(MergeOrder)
     /// Ends a merge, and opens the source again.
-    case undoMerge(defaultQueue: QueueFacts)
+    case undoMerge(defaultQueue: QueueRef)
     /// The first step of a merge: links the target to the source.
     case receiveMerge(MergeSource)
     /// Removes the target's link to a source, if that link is older than `version`.
@@ -782,15 +782,15 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
     /// Permanently removes one message, its attachment at a position that starts at 1, or words.
     case redact(entry: UInt64, attachment: UInt32, words: WordPlaces? = nil)
     /// Stores a reply that a timer sends.
-    case scheduleReply(text: String, sendAt: Timestamp, resolves: Bool)
+    case sendLater(text: String, sendAt: Timestamp, resolves: Bool)
     /// Sends the scheduled reply. The shard applies `CaseCommand.reply(scheduled:)` in its place.
-    case sendScheduledReply(entry: UInt64)
+    case sendNow(entry: UInt64)
     /// Makes the scheduled reply a draft, or removes it.
-    case cancelScheduledReply(entry: UInt64, discard: Bool)
-    /// The system makes a due reply that can't be sent a draft, and puts the case before its owner.
+    case cancelSend(entry: UInt64, discard: Bool)
+    /// The system makes a due reply that can't be sent a draft, and puts the case before its assignee.
     case holdReply(HoldReason)
     /// A chat's guest has signed in on the site, which vouches for them. The chat goes on.
-    case signIn(subject: String, name: String, address: String)
+    case signIn(subject: String, name: String, email: String)
     /// The visitor leaves the chat for good. The case goes on by email.
     case endChat
 
@@ -798,7 +798,7 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
     package var fieldNumber: UInt8 {
         switch self {
         case .create: 1
-        case .comment: 3
+        case .reply: 3
         case .automaticReply: 4
         case .note: 5
         case .draft: 40
@@ -807,20 +807,20 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         case .decline: 8
         case .assignToMe: 9
         case .escalate: 10
-        case .callForHelp: 11
-        case .helped: 46
+        case .supervisorAlert: 11
+        case .dismissAlert: 46
         case .park: 12
         case .requestInfo: 13
-        case .waitForExternal: 14
+        case .waitOnThirdParty: 14
         case .resume: 15
-        case .proposeSolution: 16
+        case .resolve: 16
         case .acceptSolution: 17
         case .rejectSolution: 18
         case .markRead: 45
         case .reopen: 19
         case .close: 20
         case .transferToQueue: 21
-        case .takeBack: 47
+        case .undoTransfer: 47
         case .followQueue: 48
         case .transferToAgent: 22
         case .reassign: 23
@@ -835,14 +835,14 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         case .removeTag: 28
         case .link: 29
         case .attachInteraction: 30
-        case .submitSurvey: 31
+        case .rate: 31
         case .closeByTimer: 32
         case .remind: 43
-        case .noAnswer: 44
+        case .noReply: 44
         case .archive: 33
         case .delivered: 34
         case .deliveryFailed: 35
-        case .serviceLevel: 36
+        case .sla: 36
         case .markSender: 49
         case .split: 50
         case .review: 51
@@ -854,9 +854,9 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         case .receiveMerge: 142
         case .unlinkMerge: 143
         case .redact: 145
-        case .scheduleReply: 150
-        case .sendScheduledReply: 151
-        case .cancelScheduledReply: 152
+        case .sendLater: 150
+        case .sendNow: 151
+        case .cancelSend: 152
         case .holdReply: 153
         case .signIn: 240
         case .endChat: 241
@@ -867,7 +867,7 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         switch self {
         case .create(let value1):
             writer.put(1, value1)
-        case .comment(let value3):
+        case .reply(let value3):
             writer.put(3, value3)
         case .automaticReply(let value4):
             writer.put(4, value4)
@@ -900,9 +900,9 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(10, since: end)
-        case .callForHelp(let value11):
+        case .supervisorAlert(let value11):
             writer.put(11, value11)
-        case .helped:
+        case .dismissAlert:
             let end = writer.count
             writer.nest(46, since: end)
         case .park(let value1, let value2):
@@ -914,7 +914,7 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             let end = writer.count
             writer.plain(1, value1)
             writer.nest(13, since: end)
-        case .waitForExternal(let value1, let value2):
+        case .waitOnThirdParty(let value1, let value2):
             let end = writer.count
             writer.plain(2, value2)
             writer.plain(1, value1)
@@ -922,7 +922,7 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         case .resume:
             let end = writer.count
             writer.nest(15, since: end)
-        case .proposeSolution(let value1, let value2):
+        case .resolve(let value1, let value2):
             let end = writer.count
             writer.plain(2, value2)
             writer.plain(1, value1)
@@ -951,7 +951,7 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(21, since: end)
-        case .takeBack:
+        case .undoTransfer:
             let end = writer.count
             writer.nest(47, since: end)
         case .followQueue(let value48):
@@ -1004,7 +1004,7 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(30, since: end)
-        case .submitSurvey(let value31):
+        case .rate(let value31):
             writer.put(31, value31)
         case .closeByTimer(let value1):
             let end = writer.count
@@ -1013,7 +1013,7 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         case .remind:
             let end = writer.count
             writer.nest(43, since: end)
-        case .noAnswer:
+        case .noReply:
             let end = writer.count
             writer.nest(44, since: end)
         case .archive(let value1):
@@ -1024,7 +1024,7 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             writer.put(34, value34)
         case .deliveryFailed(let value35):
             writer.put(35, value35)
-        case .serviceLevel(let value36):
+        case .sla(let value36):
             writer.put(36, value36)
         case .markSender(let value49):
             writer.put(49, value49)
@@ -1062,17 +1062,17 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(145, since: end)
-        case .scheduleReply(let value1, let value2, let value3):
+        case .sendLater(let value1, let value2, let value3):
             let end = writer.count
             writer.plain(3, value3)
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(150, since: end)
-        case .sendScheduledReply(let value1):
+        case .sendNow(let value1):
             let end = writer.count
             writer.plain(1, value1)
             writer.nest(151, since: end)
-        case .cancelScheduledReply(let value1, let value2):
+        case .cancelSend(let value1, let value2):
             let end = writer.count
             writer.plain(2, value2)
             writer.plain(1, value1)
@@ -1096,7 +1096,7 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         case 1:
             self = .create(try reader.take())
         case 3:
-            self = .comment(try reader.take())
+            self = .reply(try reader.take())
         case 4:
             self = .automaticReply(try reader.take())
         case 5:
@@ -1135,10 +1135,10 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             try reader.leave(outer)
             try reader.advance()
         case 11:
-            self = .callForHelp(try reader.take())
+            self = .supervisorAlert(try reader.take())
         case 46:
             let outer = try reader.enter()
-            self = .helped
+            self = .dismissAlert
             try reader.leave(outer)
             try reader.advance()
         case 12:
@@ -1153,7 +1153,7 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             try reader.advance()
         case 14:
             let outer = try reader.enter()
-            self = .waitForExternal(party: try reader.plain(1), reason: try reader.plain(2))
+            self = .waitOnThirdParty(party: try reader.plain(1), reason: try reader.plain(2))
             try reader.leave(outer)
             try reader.advance()
         case 15:
@@ -1163,7 +1163,7 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             try reader.advance()
         case 16:
             let outer = try reader.enter()
-            self = .proposeSolution(note: try reader.plain(1), message: try reader.plain(2))
+            self = .resolve(note: try reader.plain(1), message: try reader.plain(2))
             try reader.leave(outer)
             try reader.advance()
         case 17:
@@ -1198,7 +1198,7 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             try reader.advance()
         case 47:
             let outer = try reader.enter()
-            self = .takeBack
+            self = .undoTransfer
             try reader.leave(outer)
             try reader.advance()
         case 48:
@@ -1263,7 +1263,7 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             try reader.leave(outer)
             try reader.advance()
         case 31:
-            self = .submitSurvey(try reader.take())
+            self = .rate(try reader.take())
         case 32:
             let outer = try reader.enter()
             self = .closeByTimer(asOf: try reader.plain(1))
@@ -1276,7 +1276,7 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             try reader.advance()
         case 44:
             let outer = try reader.enter()
-            self = .noAnswer
+            self = .noReply
             try reader.leave(outer)
             try reader.advance()
         case 33:
@@ -1289,7 +1289,7 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         case 35:
             self = .deliveryFailed(try reader.take())
         case 36:
-            self = .serviceLevel(try reader.take())
+            self = .sla(try reader.take())
         case 49:
             self = .markSender(try reader.take())
         case 50:
@@ -1329,24 +1329,24 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             try reader.advance()
         case 150:
             let outer = try reader.enter()
-            self = .scheduleReply(text: try reader.plain(1), sendAt: try reader.plain(2), resolves: try reader.plain(3))
+            self = .sendLater(text: try reader.plain(1), sendAt: try reader.plain(2), resolves: try reader.plain(3))
             try reader.leave(outer)
             try reader.advance()
         case 151:
             let outer = try reader.enter()
-            self = .sendScheduledReply(entry: try reader.plain(1))
+            self = .sendNow(entry: try reader.plain(1))
             try reader.leave(outer)
             try reader.advance()
         case 152:
             let outer = try reader.enter()
-            self = .cancelScheduledReply(entry: try reader.plain(1), discard: try reader.plain(2))
+            self = .cancelSend(entry: try reader.plain(1), discard: try reader.plain(2))
             try reader.leave(outer)
             try reader.advance()
         case 153:
             self = .holdReply(try reader.take())
         case 240:
             let outer = try reader.enter()
-            self = .signIn(subject: try reader.plain(1), name: try reader.plain(2), address: try reader.plain(3))
+            self = .signIn(subject: try reader.plain(1), name: try reader.plain(2), email: try reader.plain(3))
             try reader.leave(outer)
             try reader.advance()
         case 241:
@@ -1362,18 +1362,18 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         guard left.fieldNumber == right.fieldNumber else { return false }
         switch (left, right) {
         case (.create(let left1), .create(let right1)): return left1 == right1
-        case (.comment(let left3), .comment(let right3)): return left3 == right3
+        case (.reply(let left3), .reply(let right3)): return left3 == right3
         case (.automaticReply(let left4), .automaticReply(let right4)): return left4 == right4
         case (.note(let left1), .note(let right1)): return left1.hasSameBytes(as: right1)
         case (.draft(let left1), .draft(let right1)): return left1.hasSameBytes(as: right1)
         case (.assign(let left1, let left2), .assign(let right1, let right2)): return left1 == right1 && left2.hasSameBytes(as: right2)
         case (.decline(let left1), .decline(let right1)): return left1.hasSameBytes(as: right1)
         case (.escalate(let left1, let left2, let left3), .escalate(let right1, let right2, let right3)): return left1.hasSameBytes(as: right1) && left2 == right2 && left3.hasSameBytes(as: right3)
-        case (.callForHelp(let left11), .callForHelp(let right11)): return left11 == right11
+        case (.supervisorAlert(let left11), .supervisorAlert(let right11)): return left11 == right11
         case (.park(let left1, let left2), .park(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
         case (.requestInfo(let left1), .requestInfo(let right1)): return left1.hasSameBytes(as: right1)
-        case (.waitForExternal(let left1, let left2), .waitForExternal(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2)
-        case (.proposeSolution(let left1, let left2), .proposeSolution(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2)
+        case (.waitOnThirdParty(let left1, let left2), .waitOnThirdParty(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2)
+        case (.resolve(let left1, let left2), .resolve(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2)
         case (.acceptSolution(let left1), .acceptSolution(let right1)): return left1.hasSameBytes(as: right1)
         case (.rejectSolution(let left1), .rejectSolution(let right1)): return left1.hasSameBytes(as: right1)
         case (.reopen(let left1), .reopen(let right1)): return left1.hasSameBytes(as: right1)
@@ -1390,12 +1390,12 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         case (.removeTag(let left1), .removeTag(let right1)): return left1.hasSameBytes(as: right1)
         case (.link(let left29), .link(let right29)): return left29 == right29
         case (.attachInteraction(let left1, let left2), .attachInteraction(let right1, let right2)): return left1 == right1 && left2.hasSameBytes(as: right2)
-        case (.submitSurvey(let left31), .submitSurvey(let right31)): return left31 == right31
+        case (.rate(let left31), .rate(let right31)): return left31 == right31
         case (.closeByTimer(let left1), .closeByTimer(let right1)): return left1 == right1
         case (.archive(let left1), .archive(let right1)): return left1 == right1
         case (.delivered(let left34), .delivered(let right34)): return left34 == right34
         case (.deliveryFailed(let left35), .deliveryFailed(let right35)): return left35 == right35
-        case (.serviceLevel(let left36), .serviceLevel(let right36)): return left36 == right36
+        case (.sla(let left36), .sla(let right36)): return left36 == right36
         case (.markSender(let left49), .markSender(let right49)): return left49 == right49
         case (.split(let left1, let left2), .split(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.review(let left51), .review(let right51)): return left51 == right51
@@ -1406,9 +1406,9 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         case (.receiveMerge(let left142), .receiveMerge(let right142)): return left142 == right142
         case (.unlinkMerge(let left143), .unlinkMerge(let right143)): return left143 == right143
         case (.redact(let left1, let left2, let left3), .redact(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
-        case (.scheduleReply(let left1, let left2, let left3), .scheduleReply(let right1, let right2, let right3)): return left1.hasSameBytes(as: right1) && left2 == right2 && left3 == right3
-        case (.sendScheduledReply(let left1), .sendScheduledReply(let right1)): return left1 == right1
-        case (.cancelScheduledReply(let left1, let left2), .cancelScheduledReply(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.sendLater(let left1, let left2, let left3), .sendLater(let right1, let right2, let right3)): return left1.hasSameBytes(as: right1) && left2 == right2 && left3 == right3
+        case (.sendNow(let left1), .sendNow(let right1)): return left1 == right1
+        case (.cancelSend(let left1, let left2), .cancelSend(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.holdReply(let left153), .holdReply(let right153)): return left153 == right153
         case (.signIn(let left1, let left2, let left3), .signIn(let right1, let right2, let right3)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2) && left3.hasSameBytes(as: right3)
         default: return true
@@ -1526,7 +1526,7 @@ package struct MergeOrder: Hashable, Sendable, ProtoMessage {
 
 /// The caller, with the rights that a node checked against one version of the directory.
 package struct Actor: Hashable, Sendable, ProtoMessage {
-    package var id: PrincipalID
+    package var id: UserID
     package var role: Role
     /// A human's or an integration's teams, or the teams of an AI agent's queues. Sorted.
     package var teams: [TeamID]
@@ -1535,7 +1535,7 @@ package struct Actor: Hashable, Sendable, ProtoMessage {
     /// The queues in which an AI agent may reply to customers without human review. Sorted.
     package var sendsIn: [QueueID]
     /// A requester's verified mail addresses and phone numbers from the directory, as sorted URIs.
-    package var aliases: [PrincipalID]
+    package var aliases: [UserID]
     /// If set, the actor may access only this case. Used when the actor follows the link in a mail
     /// that we sent about the case, or replies to that mail.
     package var onlyCase: CaseID?
@@ -1549,21 +1549,21 @@ package struct Actor: Hashable, Sendable, ProtoMessage {
     /// True if the command comes of a person's answer, from the case's address, to an email of ours.
     package var answersOurEmail: Bool
     /// The integration that acts in this actor's place: see `CaseCommand.relayed`.
-    package var via: PrincipalID?
+    package var via: UserID?
 
     package init(
-        id: PrincipalID,
+        id: UserID,
         role: Role,
         teams: [TeamID] = [],
         queues: [QueueID] = [],
         sendsIn: [QueueID] = [],
-        aliases: [PrincipalID] = [],
+        aliases: [UserID] = [],
         onlyCase: CaseID? = nil,
         directoryVersion: UInt64 = 0,
         origin: String = "",
         isVisitor: Bool = false,
         answersOurEmail: Bool = false,
-        via: PrincipalID? = nil
+        via: UserID? = nil
     ) {
         self.id = id
         self.role = role
@@ -1633,13 +1633,13 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var channel: CaseChannel
         internal var channelInfo: [NamedValue]
         internal var firstMessage: CaseMessage
-        internal var queue: QueueFacts
+        internal var queue: QueueRef
         internal var priority: Priority
         internal var tags: [String]
         internal var fields: [NamedValue]
         internal var links: [CaseLinkRecord]
-        internal var asOwner: Bool
-        internal var alsoFor: [QueueFacts]
+        internal var assignToMe: Bool
+        internal var alsoFor: [QueueRef]
         internal var acknowledgement: String
         internal var senders: [Sender]
         internal var sendsMessage: Bool
@@ -1647,11 +1647,11 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var spam: Spam?
         internal var visitor: Visitor?
         internal var chatWidget: String
-        internal var chatHolder: PrincipalID?
+        internal var chatHolder: UserID?
         internal var call: CallReport?
         internal var triggerRun: TriggerRun?
         internal var assistantLimit: TimeSpan?
-        internal var formerOwner: AgentFacts?
+        internal var formerAssignee: AgentInfo?
         internal var offer: ArticleUse?
         internal var externalID: String
 
@@ -1661,13 +1661,13 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             channel: CaseChannel,
             channelInfo: [NamedValue] = [],
             firstMessage: CaseMessage,
-            queue: QueueFacts,
+            queue: QueueRef,
             priority: Priority = .normal,
             tags: [String] = [],
             fields: [NamedValue] = [],
             links: [CaseLinkRecord] = [],
-            asOwner: Bool = false,
-            alsoFor: [QueueFacts] = [],
+            assignToMe: Bool = false,
+            alsoFor: [QueueRef] = [],
             acknowledgement: String = "",
             senders: [Sender] = [],
             sendsMessage: Bool = false,
@@ -1675,11 +1675,11 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             spam: Spam? = nil,
             visitor: Visitor? = nil,
             chatWidget: String = "",
-            chatHolder: PrincipalID? = nil,
+            chatHolder: UserID? = nil,
             call: CallReport? = nil,
             triggerRun: TriggerRun? = nil,
             assistantLimit: TimeSpan? = nil,
-            formerOwner: AgentFacts? = nil,
+            formerAssignee: AgentInfo? = nil,
             offer: ArticleUse? = nil,
             externalID: String = ""
         ) {
@@ -1693,7 +1693,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.tags = tags
             self.fields = fields
             self.links = links
-            self.asOwner = asOwner
+            self.assignToMe = assignToMe
             self.alsoFor = alsoFor
             self.acknowledgement = acknowledgement
             self.senders = senders
@@ -1706,7 +1706,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.call = call
             self.triggerRun = triggerRun
             self.assistantLimit = assistantLimit
-            self.formerOwner = formerOwner
+            self.formerAssignee = formerAssignee
             self.offer = offer
             self.externalID = externalID
         }
@@ -1714,7 +1714,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal func writeFields(to writer: inout ProtoWriter) {
             writer.plain(440, self.externalID)
             writer.optional(370, self.offer)
-            writer.optional(310, self.formerOwner)
+            writer.optional(310, self.formerAssignee)
             writer.optional(240, self.chatHolder)
             writer.optional(170, self.assistantLimit)
             writer.optional(110, self.triggerRun)
@@ -1727,7 +1727,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             writer.repeated(14, self.senders)
             writer.plain(13, self.acknowledgement)
             writer.repeated(12, self.alsoFor)
-            writer.plain(11, self.asOwner)
+            writer.plain(11, self.assignToMe)
             writer.repeated(10, self.links)
             writer.repeated(9, self.fields)
             writer.repeated(8, self.tags)
@@ -1751,7 +1751,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.tags = try reader.repeated(8)
             self.fields = try reader.repeated(9)
             self.links = try reader.repeated(10)
-            self.asOwner = try reader.plain(11)
+            self.assignToMe = try reader.plain(11)
             self.alsoFor = try reader.repeated(12)
             self.acknowledgement = try reader.plain(13)
             self.senders = try reader.repeated(14)
@@ -1764,7 +1764,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.triggerRun = try reader.optional(110)
             self.assistantLimit = try reader.optional(170)
             self.chatHolder = try reader.optional(240)
-            self.formerOwner = try reader.optional(310)
+            self.formerAssignee = try reader.optional(310)
             self.offer = try reader.optional(370)
             self.externalID = try reader.plain(440)
         }
@@ -1780,7 +1780,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.tags.hasSameBytes(as: right.tags) else { return false }
             guard left.fields == right.fields else { return false }
             guard left.links == right.links else { return false }
-            guard left.asOwner == right.asOwner else { return false }
+            guard left.assignToMe == right.assignToMe else { return false }
             guard left.alsoFor == right.alsoFor else { return false }
             guard left.acknowledgement.hasSameBytes(as: right.acknowledgement) else { return false }
             guard left.senders == right.senders else { return false }
@@ -1793,7 +1793,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.call == right.call else { return false }
             guard left.triggerRun == right.triggerRun else { return false }
             guard left.assistantLimit == right.assistantLimit else { return false }
-            guard left.formerOwner == right.formerOwner else { return false }
+            guard left.formerAssignee == right.formerAssignee else { return false }
             guard left.offer == right.offer else { return false }
             guard left.externalID.hasSameBytes(as: right.externalID) else { return false }
             return true
@@ -1825,7 +1825,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.firstMessage }
     }
     /// The queue of the new case.
-    package var queue: QueueFacts {
+    package var queue: QueueRef {
         get { box.value.queue }
         _modify { Box.makeUnique(&box); yield &box.value.queue }
     }
@@ -1850,12 +1850,12 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
     }
     /// If true, the creator owns the case and starts work immediately, as an agent on a call or an AI
     /// agent does.
-    package var asOwner: Bool {
-        get { box.value.asOwner }
-        _modify { Box.makeUnique(&box); yield &box.value.asOwner }
+    package var assignToMe: Bool {
+        get { box.value.assignToMe }
+        _modify { Box.makeUnique(&box); yield &box.value.assignToMe }
     }
     /// Other teams' queues that the customer's message was also sent to. See `CaseRecord.alsoFor`.
-    package var alsoFor: [QueueFacts] {
+    package var alsoFor: [QueueRef] {
         get { box.value.alsoFor }
         _modify { Box.makeUnique(&box); yield &box.value.alsoFor }
     }
@@ -1881,7 +1881,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.isSample }
     }
     /// If set, the case begins in the trash, without an acknowledgement or an AI agent. Ignored if the
-    /// case has an owner from its start, or staff send its first message.
+    /// case has an assignee from its start, or staff send its first message.
     package var spam: Spam? {
         get { box.value.spam }
         _modify { Box.makeUnique(&box); yield &box.value.spam }
@@ -1897,7 +1897,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.chatWidget }
     }
     /// See `LiveChat.holder`.
-    package var chatHolder: PrincipalID? {
+    package var chatHolder: UserID? {
         get { box.value.chatHolder }
         _modify { Box.makeUnique(&box); yield &box.value.chatHolder }
     }
@@ -1917,9 +1917,9 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.assistantLimit }
     }
     /// The agent who had the case that this one follows up. The new case is assigned to them.
-    package var formerOwner: AgentFacts? {
-        get { box.value.formerOwner }
-        _modify { Box.makeUnique(&box); yield &box.value.formerOwner }
+    package var formerAssignee: AgentInfo? {
+        get { box.value.formerAssignee }
+        _modify { Box.makeUnique(&box); yield &box.value.formerAssignee }
     }
     /// Set if the built-in AI agent has searched articles for the first message. Those in `offered` go
     /// into the acknowledgement.
@@ -1939,13 +1939,13 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         channel: CaseChannel,
         channelInfo: [NamedValue] = [],
         firstMessage: CaseMessage,
-        queue: QueueFacts,
+        queue: QueueRef,
         priority: Priority = .normal,
         tags: [String] = [],
         fields: [NamedValue] = [],
         links: [CaseLinkRecord] = [],
-        asOwner: Bool = false,
-        alsoFor: [QueueFacts] = [],
+        assignToMe: Bool = false,
+        alsoFor: [QueueRef] = [],
         acknowledgement: String = "",
         senders: [Sender] = [],
         sendsMessage: Bool = false,
@@ -1953,15 +1953,15 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         spam: Spam? = nil,
         visitor: Visitor? = nil,
         chatWidget: String = "",
-        chatHolder: PrincipalID? = nil,
+        chatHolder: UserID? = nil,
         call: CallReport? = nil,
         triggerRun: TriggerRun? = nil,
         assistantLimit: TimeSpan? = nil,
-        formerOwner: AgentFacts? = nil,
+        formerAssignee: AgentInfo? = nil,
         offer: ArticleUse? = nil,
         externalID: String = ""
     ) {
-        box = Box(Fields(title: title, requester: requester, channel: channel, channelInfo: channelInfo, firstMessage: firstMessage, queue: queue, priority: priority, tags: tags, fields: fields, links: links, asOwner: asOwner, alsoFor: alsoFor, acknowledgement: acknowledgement, senders: senders, sendsMessage: sendsMessage, isSample: isSample, spam: spam, visitor: visitor, chatWidget: chatWidget, chatHolder: chatHolder, call: call, triggerRun: triggerRun, assistantLimit: assistantLimit, formerOwner: formerOwner, offer: offer, externalID: externalID))
+        box = Box(Fields(title: title, requester: requester, channel: channel, channelInfo: channelInfo, firstMessage: firstMessage, queue: queue, priority: priority, tags: tags, fields: fields, links: links, assignToMe: assignToMe, alsoFor: alsoFor, acknowledgement: acknowledgement, senders: senders, sendsMessage: sendsMessage, isSample: isSample, spam: spam, visitor: visitor, chatWidget: chatWidget, chatHolder: chatHolder, call: call, triggerRun: triggerRun, assistantLimit: assistantLimit, formerAssignee: formerAssignee, offer: offer, externalID: externalID))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -1981,7 +1981,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             queue: queue,
             priority: priority,
             links: links,
-            asOwner: asOwner,
+            assignToMe: assignToMe,
             visitor: visitor
         )
     }
@@ -2036,14 +2036,14 @@ package struct TriggerRun: Hashable, Sendable, ProtoMessage {
 /// The values that a chat would have got from triggers if it had begun with a later line.
 package struct LineTriggers: Hashable, Sendable, ProtoMessage {
     package var run: TriggerRun
-    package var queue: QueueFacts
+    package var queue: QueueRef
     package var priority: Priority
     package var tags: [String]
     package var fields: [NamedValue]
 
     package init(
         run: TriggerRun,
-        queue: QueueFacts,
+        queue: QueueRef,
         priority: Priority,
         tags: [String] = [],
         fields: [NamedValue] = []
@@ -2089,11 +2089,11 @@ package struct CallReport: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var at: Timestamp
         internal var isOutbound: Bool
         internal var answeringNumber: String
-        internal var agent: AgentFacts?
+        internal var agent: AgentInfo?
         internal var caller: Caller?
         internal var interaction: Interaction?
         internal var dialledNumber: String
-        internal var queue: QueueFacts?
+        internal var queue: QueueRef?
         internal var leg: String
         internal var endedAt: Timestamp?
 
@@ -2103,11 +2103,11 @@ package struct CallReport: Hashable, Sendable, ProtoMessage, CustomReflectable {
             at: Timestamp,
             isOutbound: Bool = false,
             answeringNumber: String = "",
-            agent: AgentFacts? = nil,
+            agent: AgentInfo? = nil,
             caller: Caller? = nil,
             interaction: Interaction? = nil,
             dialledNumber: String = "",
-            queue: QueueFacts? = nil,
+            queue: QueueRef? = nil,
             leg: String = "",
             endedAt: Timestamp? = nil
         ) {
@@ -2198,7 +2198,7 @@ package struct CallReport: Hashable, Sendable, ProtoMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.answeringNumber }
     }
     /// The agent, supervisor or AI agent at that number.
-    package var agent: AgentFacts? {
+    package var agent: AgentInfo? {
         get { box.value.agent }
         _modify { Box.makeUnique(&box); yield &box.value.agent }
     }
@@ -2218,7 +2218,7 @@ package struct CallReport: Hashable, Sendable, ProtoMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.dialledNumber }
     }
     /// Set if the event transfers the call to this queue's number, or to an agent of its team.
-    package var queue: QueueFacts? {
+    package var queue: QueueRef? {
         get { box.value.queue }
         _modify { Box.makeUnique(&box); yield &box.value.queue }
     }
@@ -2239,11 +2239,11 @@ package struct CallReport: Hashable, Sendable, ProtoMessage, CustomReflectable {
         at: Timestamp,
         isOutbound: Bool = false,
         answeringNumber: String = "",
-        agent: AgentFacts? = nil,
+        agent: AgentInfo? = nil,
         caller: Caller? = nil,
         interaction: Interaction? = nil,
         dialledNumber: String = "",
-        queue: QueueFacts? = nil,
+        queue: QueueRef? = nil,
         leg: String = "",
         endedAt: Timestamp? = nil
     ) {
@@ -2262,7 +2262,7 @@ package struct Caller: Hashable, Sendable, ProtoMessage {
     package var requester: Requester
     package var titles: CallTitles
     /// The queue of the dialled number.
-    package var queue: QueueFacts
+    package var queue: QueueRef
     /// The dialled number and the direction.
     package var channelInfo: [NamedValue]
     /// True if the event says nothing about the caller, so that a later one may.
@@ -2271,7 +2271,7 @@ package struct Caller: Hashable, Sendable, ProtoMessage {
     package init(
         requester: Requester,
         titles: CallTitles,
-        queue: QueueFacts,
+        queue: QueueRef,
         channelInfo: [NamedValue] = [],
         isMissing: Bool = false
     ) {
@@ -2306,7 +2306,7 @@ package struct FieldUpdate: Hashable, Sendable, ProtoMessage {
     /// Staff or the requester may change the name.
     package var requesterName: String?
     /// Staff or the requester may change the address.
-    package var requesterAddress: String?
+    package var requesterEmail: String?
     /// Staff or the requester may change the phone number.
     package var requesterPhone: String?
     /// Only staff may change the priority.
@@ -2319,7 +2319,7 @@ package struct FieldUpdate: Hashable, Sendable, ProtoMessage {
     package init(
         title: String? = nil,
         requesterName: String? = nil,
-        requesterAddress: String? = nil,
+        requesterEmail: String? = nil,
         requesterPhone: String? = nil,
         priority: Priority? = nil,
         fields: [NamedValue] = [],
@@ -2327,7 +2327,7 @@ package struct FieldUpdate: Hashable, Sendable, ProtoMessage {
     ) {
         self.title = title
         self.requesterName = requesterName
-        self.requesterAddress = requesterAddress
+        self.requesterEmail = requesterEmail
         self.requesterPhone = requesterPhone
         self.priority = priority
         self.fields = fields
@@ -2339,7 +2339,7 @@ package struct FieldUpdate: Hashable, Sendable, ProtoMessage {
         writer.repeated(6, self.fields)
         writer.optional(5, self.priority)
         writer.optional(4, self.requesterPhone)
-        writer.optional(3, self.requesterAddress)
+        writer.optional(3, self.requesterEmail)
         writer.optional(2, self.requesterName)
         writer.optional(1, self.title)
     }
@@ -2347,7 +2347,7 @@ package struct FieldUpdate: Hashable, Sendable, ProtoMessage {
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.title = try reader.optional(1)
         self.requesterName = try reader.optional(2)
-        self.requesterAddress = try reader.optional(3)
+        self.requesterEmail = try reader.optional(3)
         self.requesterPhone = try reader.optional(4)
         self.priority = try reader.optional(5)
         self.fields = try reader.repeated(6)
@@ -2357,7 +2357,7 @@ package struct FieldUpdate: Hashable, Sendable, ProtoMessage {
     package static func == (left: Self, right: Self) -> Bool {
         guard left.title.hasSameBytes(as: right.title) else { return false }
         guard left.requesterName.hasSameBytes(as: right.requesterName) else { return false }
-        guard left.requesterAddress.hasSameBytes(as: right.requesterAddress) else { return false }
+        guard left.requesterEmail.hasSameBytes(as: right.requesterEmail) else { return false }
         guard left.requesterPhone.hasSameBytes(as: right.requesterPhone) else { return false }
         guard left.priority == right.priority else { return false }
         guard left.fields == right.fields else { return false }
@@ -2620,9 +2620,9 @@ package struct CopyChoice: Hashable, Sendable, ProtoMessage {
 }
 
 /// An agent's directory data at the time the command was validated.
-package struct AgentFacts: Hashable, Sendable, ProtoMessage {
+package struct AgentInfo: Hashable, Sendable, ProtoMessage {
     /// The agent.
-    package var id: PrincipalID
+    package var id: UserID
     /// Agent, supervisor or AI agent.
     package var role: Role
     /// The agent's teams, sorted.
@@ -2631,7 +2631,7 @@ package struct AgentFacts: Hashable, Sendable, ProtoMessage {
     package var isAvailable: Bool
 
     package init(
-        id: PrincipalID,
+        id: UserID,
         role: Role,
         teams: [TeamID] = [],
         isAvailable: Bool = true
@@ -2657,15 +2657,15 @@ package struct AgentFacts: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// The coordinator's view of a case's owner at the time a colleague asked to take the case over.
-package struct OwnerFacts: Hashable, Sendable, ProtoMessage {
-    /// The owner.
-    package var id: PrincipalID
-    /// True if the owner is present or has recently typed on this case. The owner then keeps the case.
+/// The coordinator's view of a case's assignee at the time a colleague asked to take the case over.
+package struct AssigneeInfo: Hashable, Sendable, ProtoMessage {
+    /// The assignee.
+    package var id: UserID
+    /// True if the assignee is present or has recently typed on this case. The assignee then keeps the case.
     package var isThere: Bool
 
     package init(
-        id: PrincipalID,
+        id: UserID,
         isThere: Bool = false
     ) {
         self.id = id
@@ -2683,39 +2683,39 @@ package struct OwnerFacts: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Data from the coordinator and the directory for a command that gives a case an owner.
-package struct AssignmentFacts: Hashable, Sendable, ProtoMessage {
-    /// Whether the new owner has capacity for another case. Nil if capacity does not matter.
+/// Data from the coordinator and the directory for a command that gives a case an assignee.
+package struct AssignmentContext: Hashable, Sendable, ProtoMessage {
+    /// Whether the new assignee has capacity for another case. Nil if capacity does not matter.
     package var capacity: Capacity?
-    /// The owner from whom the case is taken over.
-    package var owner: OwnerFacts?
-    /// How long the new owner has to accept a call or chat. Nil means no limit.
-    package var offerTime: TimeSpan?
+    /// The assignee from whom the case is taken over.
+    package var assignee: AssigneeInfo?
+    /// How long the new assignee has to accept a call or chat. Nil means no limit.
+    package var acceptTimeout: TimeSpan?
 
     package init(
         capacity: Capacity? = nil,
-        owner: OwnerFacts? = nil,
-        offerTime: TimeSpan? = nil
+        assignee: AssigneeInfo? = nil,
+        acceptTimeout: TimeSpan? = nil
     ) {
         self.capacity = capacity
-        self.owner = owner
-        self.offerTime = offerTime
+        self.assignee = assignee
+        self.acceptTimeout = acceptTimeout
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
-        writer.optional(3, self.offerTime)
-        writer.optional(2, self.owner)
+        writer.optional(3, self.acceptTimeout)
+        writer.optional(2, self.assignee)
         writer.optional(1, self.capacity)
     }
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.capacity = try reader.optional(1)
-        self.owner = try reader.optional(2)
-        self.offerTime = try reader.optional(3)
+        self.assignee = try reader.optional(2)
+        self.acceptTimeout = try reader.optional(3)
     }
 }
 
-/// Whether the prospective owner has capacity for another case.
+/// Whether the prospective assignee has capacity for another case.
 package enum Capacity: Hashable, Sendable, ProtoMessage {
     /// Capacity for one more case is reserved with the agent until the command is applied or
     /// refused.
@@ -2811,7 +2811,7 @@ package struct Epoch: Hashable, Sendable, ProtoMessage {
 }
 
 /// The inputs for generating the Message-IDs of outgoing mail.
-package struct MailFacts: Hashable, Sendable, ProtoMessage {
+package struct MailContext: Hashable, Sendable, ProtoMessage {
     /// The centre's mail domain, which Message-IDs end with.
     package var domain: String
     /// A counter that increases with every restore from a backup. It keeps Message-IDs unique, because
@@ -2932,10 +2932,10 @@ package struct CaseReceipt: Hashable, Sendable, ProtoMessage {
     package var version: UInt64
     /// The case's status after the command.
     package var status: CaseStatus
-    /// The case's owner after the command.
-    package var owner: PrincipalID?
+    /// The case's assignee after the command.
+    package var assignee: UserID?
     /// The time of the command, by the shard's clock.
-    package var at: Timestamp
+    package var createdAt: Timestamp
     /// The people whom a note names with @, but who may not read the case.
     package var notMentioned: [String]
     /// The case's number.
@@ -2947,8 +2947,8 @@ package struct CaseReceipt: Hashable, Sendable, ProtoMessage {
         id: CaseID,
         version: UInt64 = 0,
         status: CaseStatus,
-        owner: PrincipalID? = nil,
-        at: Timestamp,
+        assignee: UserID? = nil,
+        createdAt: Timestamp,
         notMentioned: [String] = [],
         number: CaseNumber = .zero,
         unchanged: Bool = false
@@ -2956,8 +2956,8 @@ package struct CaseReceipt: Hashable, Sendable, ProtoMessage {
         self.id = id
         self.version = version
         self.status = status
-        self.owner = owner
-        self.at = at
+        self.assignee = assignee
+        self.createdAt = createdAt
         self.notMentioned = notMentioned
         self.number = number
         self.unchanged = unchanged
@@ -2967,8 +2967,8 @@ package struct CaseReceipt: Hashable, Sendable, ProtoMessage {
         writer.plain(460, self.unchanged)
         writer.repeated(240, self.notMentioned)
         writer.plain(6, self.number)
-        writer.plain(5, self.at)
-        writer.optional(4, self.owner)
+        writer.plain(5, self.createdAt)
+        writer.optional(4, self.assignee)
         writer.plain(3, self.status)
         writer.plain(2, self.version)
         writer.plain(1, self.id)
@@ -2978,8 +2978,8 @@ package struct CaseReceipt: Hashable, Sendable, ProtoMessage {
         self.id = try reader.plain(1)
         self.version = try reader.plain(2)
         self.status = try reader.plain(3)
-        self.owner = try reader.optional(4)
-        self.at = try reader.plain(5)
+        self.assignee = try reader.optional(4)
+        self.createdAt = try reader.plain(5)
         self.number = try reader.plain(6)
         self.notMentioned = try reader.repeated(240)
         self.unchanged = try reader.plain(460)
@@ -2989,8 +2989,8 @@ package struct CaseReceipt: Hashable, Sendable, ProtoMessage {
         guard left.id == right.id else { return false }
         guard left.version == right.version else { return false }
         guard left.status == right.status else { return false }
-        guard left.owner == right.owner else { return false }
-        guard left.at == right.at else { return false }
+        guard left.assignee == right.assignee else { return false }
+        guard left.createdAt == right.createdAt else { return false }
         guard left.notMentioned.hasSameBytes(as: right.notMentioned) else { return false }
         guard left.number == right.number else { return false }
         guard left.unchanged == right.unchanged else { return false }
@@ -3010,8 +3010,8 @@ package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
     /// The caller used a mail link, which only allows reading, replying to and rating its case. The
     /// caller must sign in or contact the help desk.
     case notByLink(action: ActionName)
-    /// Only the case's owner may perform the action.
-    case notOwner(action: ActionName)
+    /// Only the case's assignee may perform the action.
+    case notAssignee(action: ActionName)
     /// The case belongs to another requester.
     case notRequester
     /// The case belongs to another team or queue.
@@ -3025,11 +3025,11 @@ package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
     /// The case has changed since the caller read it. Decide again based on version `current`.
     case staleVersion(current: UInt64)
     /// The target agent has been removed, is away, is in another team or has the wrong role.
-    case unsuitableAgent(id: PrincipalID, reason: String)
+    case unsuitableAgent(id: UserID, reason: String)
     /// The case was escalated to a supervisor.
     case needsSupervisor
     /// The agent would exceed their maximum number of cases.
-    case overLimit(agent: PrincipalID, maximum: UInt32)
+    case overLimit(agent: UserID, maximum: UInt32)
     /// The action is not due yet.
     case notDue(dueAt: Timestamp)
     /// The action is allowed only once and has already been performed.
@@ -3038,8 +3038,8 @@ package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
     case keyReused
     /// The command comes from a coordinator of an older epoch.
     case staleEpoch
-    /// The named owner is present, so the case cannot be taken over. Ask the owner or a supervisor.
-    case ownerAtWork(PrincipalID)
+    /// The named assignee is present, so the case cannot be taken over. Ask the assignee or a supervisor.
+    case assigneeActive(UserID)
     /// The queue is being removed. This refusal is not stored under the idempotency key, because it
     /// is temporary: the queue will soon be either reopened or gone.
     case queueClosed(QueueID)
@@ -3047,7 +3047,7 @@ package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
     case draftsOnly(QueueID)
     /// The customer cannot be reached: they have no known mail address and cannot read the case on
     /// the web.
-    case noWay(action: ActionName)
+    case unreachable(action: ActionName)
     /// The source of a merge has changed since the target was linked. This refusal is not stored,
     /// and the merge begins again.
     case overtaken
@@ -3062,7 +3062,7 @@ package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
         case .wrongStatus: 2
         case .wrongRole: 3
         case .notByLink: 4
-        case .notOwner: 5
+        case .notAssignee: 5
         case .notRequester: 6
         case .wrongTeam: 7
         case .missing: 8
@@ -3076,10 +3076,10 @@ package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
         case .alreadyDone: 16
         case .keyReused: 17
         case .staleEpoch: 18
-        case .ownerAtWork: 19
+        case .assigneeActive: 19
         case .queueClosed: 20
         case .draftsOnly: 21
-        case .noWay: 22
+        case .unreachable: 22
         case .overtaken: 140
         case .unchanged: 146
         }
@@ -3104,7 +3104,7 @@ package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
             let end = writer.count
             writer.plain(1, value1)
             writer.nest(4, since: end)
-        case .notOwner(let value1):
+        case .notAssignee(let value1):
             let end = writer.count
             writer.plain(1, value1)
             writer.nest(5, since: end)
@@ -3160,13 +3160,13 @@ package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
         case .staleEpoch:
             let end = writer.count
             writer.nest(18, since: end)
-        case .ownerAtWork(let value19):
+        case .assigneeActive(let value19):
             writer.put(19, value19)
         case .queueClosed(let value20):
             writer.put(20, value20)
         case .draftsOnly(let value21):
             writer.put(21, value21)
-        case .noWay(let value1):
+        case .unreachable(let value1):
             let end = writer.count
             writer.plain(1, value1)
             writer.nest(22, since: end)
@@ -3203,7 +3203,7 @@ package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
             try reader.advance()
         case 5:
             let outer = try reader.enter()
-            self = .notOwner(action: try reader.plain(1))
+            self = .notAssignee(action: try reader.plain(1))
             try reader.leave(outer)
             try reader.advance()
         case 6:
@@ -3272,14 +3272,14 @@ package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
             try reader.leave(outer)
             try reader.advance()
         case 19:
-            self = .ownerAtWork(try reader.take())
+            self = .assigneeActive(try reader.take())
         case 20:
             self = .queueClosed(try reader.take())
         case 21:
             self = .draftsOnly(try reader.take())
         case 22:
             let outer = try reader.enter()
-            self = .noWay(action: try reader.plain(1))
+            self = .unreachable(action: try reader.plain(1))
             try reader.leave(outer)
             try reader.advance()
         case 140:
@@ -3302,7 +3302,7 @@ package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
         case (.wrongStatus(let left1, let left2), .wrongStatus(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.wrongRole(let left1, let left2), .wrongRole(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.notByLink(let left1), .notByLink(let right1)): return left1 == right1
-        case (.notOwner(let left1), .notOwner(let right1)): return left1 == right1
+        case (.notAssignee(let left1), .notAssignee(let right1)): return left1 == right1
         case (.wrongTeam(let left1), .wrongTeam(let right1)): return left1 == right1
         case (.missing(let left1), .missing(let right1)): return left1.hasSameBytes(as: right1)
         case (.invalid(let left1, let left2), .invalid(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2)
@@ -3312,10 +3312,10 @@ package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
         case (.overLimit(let left1, let left2), .overLimit(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.notDue(let left1), .notDue(let right1)): return left1 == right1
         case (.alreadyDone(let left1), .alreadyDone(let right1)): return left1 == right1
-        case (.ownerAtWork(let left19), .ownerAtWork(let right19)): return left19 == right19
+        case (.assigneeActive(let left19), .assigneeActive(let right19)): return left19 == right19
         case (.queueClosed(let left20), .queueClosed(let right20)): return left20 == right20
         case (.draftsOnly(let left21), .draftsOnly(let right21)): return left21 == right21
-        case (.noWay(let left1), .noWay(let right1)): return left1 == right1
+        case (.unreachable(let left1), .unreachable(let right1)): return left1 == right1
         default: return true
         }
     }

@@ -13,7 +13,7 @@ package struct AuditEntry: Hashable, Sendable, ProtoMessage {
     /// The time of the command, by the shard's clock.
     package var at: Timestamp
     /// The name of a staff member, or a salted digest for a customer.
-    package var actor: PrincipalID
+    package var actor: UserID
     package var role: Role
     /// The command came through the link in a mail.
     package var isByLink: Bool
@@ -24,10 +24,10 @@ package struct AuditEntry: Hashable, Sendable, ProtoMessage {
     package var entryCount: UInt32
     /// The number of created entries that the customer may read.
     package var publicEntryCount: UInt32
-    /// The case's status, owner and other outline fields before the command, with the requester
+    /// The case's status, assignee and other outline fields before the command, with the requester
     /// omitted. Absent if the command created the case or did not change these fields.
     package var before: CaseOutline?
-    /// The case's status, owner and other outline fields after the command, with the requester
+    /// The case's status, assignee and other outline fields after the command, with the requester
     /// omitted.
     package var after: CaseOutline
     /// The earliest timer that the command set.
@@ -40,13 +40,13 @@ package struct AuditEntry: Hashable, Sendable, ProtoMessage {
     /// SHA-256 of the previous audit entry's stored bytes. All zeros in the first entry.
     package var previous: SHA256Digest
     /// The integration that handed in the customer's words.
-    package var via: PrincipalID?
+    package var via: UserID?
 
     package init(
         caseID: CaseID,
         version: UInt64 = 0,
         at: Timestamp,
-        actor: PrincipalID,
+        actor: UserID,
         role: Role,
         isByLink: Bool = false,
         action: ActionName,
@@ -59,7 +59,7 @@ package struct AuditEntry: Hashable, Sendable, ProtoMessage {
         publicDigest: SHA256Digest? = nil,
         staffDigest: SHA256Digest? = nil,
         previous: SHA256Digest,
-        via: PrincipalID? = nil
+        via: UserID? = nil
     ) {
         self.caseID = caseID
         self.version = version
@@ -125,16 +125,16 @@ package struct AuditEntry: Hashable, Sendable, ProtoMessage {
 /// seconds, so that clients who watch the case can still be notified.
 package struct CustomerNames: Hashable, Sendable, ProtoMessage {
     /// The requester after the command.
-    package var requester: PrincipalID
+    package var requester: UserID
     /// The previous requester, if the command changed the requester.
-    package var former: PrincipalID?
+    package var former: UserID?
     /// The command's author, if that was a customer.
-    package var actor: PrincipalID?
+    package var actor: UserID?
 
     package init(
-        requester: PrincipalID,
-        former: PrincipalID? = nil,
-        actor: PrincipalID? = nil
+        requester: UserID,
+        former: UserID? = nil,
+        actor: UserID? = nil
     ) {
         self.requester = requester
         self.former = former
@@ -217,21 +217,21 @@ package struct ChangeContents: Hashable, Sendable, ProtoMessage {
 package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var status: CaseStatus
-        internal var owner: PrincipalID?
-        internal var ownerRole: Role?
-        internal var ownershipVersion: UInt64
+        internal var assignee: UserID?
+        internal var assigneeRole: Role?
+        internal var assignmentVersion: UInt64
         internal var queue: QueueID
         internal var team: TeamID
-        internal var requester: PrincipalID
+        internal var requester: UserID
         internal var isWithdrawn: Bool
         internal var priority: Priority
         internal var queuedAt: Timestamp
         internal var returnedFrom: Role?
         internal var isRinging: Bool
         internal var escalationTarget: EscalationTarget?
-        internal var alsoFor: [QueueFacts]
-        internal var movedBy: PrincipalID?
-        internal var needsHelpSince: Timestamp?
+        internal var alsoFor: [QueueRef]
+        internal var movedBy: UserID?
+        internal var alertedSince: Timestamp?
         internal var isLiveChat: Bool
         internal var isUnverified: Bool
         internal var ringsUntil: Timestamp?
@@ -240,21 +240,21 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
 
         internal init(
             status: CaseStatus,
-            owner: PrincipalID? = nil,
-            ownerRole: Role? = nil,
-            ownershipVersion: UInt64 = 0,
+            assignee: UserID? = nil,
+            assigneeRole: Role? = nil,
+            assignmentVersion: UInt64 = 0,
             queue: QueueID,
             team: TeamID,
-            requester: PrincipalID = PrincipalID(""),
+            requester: UserID = UserID(""),
             isWithdrawn: Bool = false,
             priority: Priority,
             queuedAt: Timestamp,
             returnedFrom: Role? = nil,
             isRinging: Bool = false,
             escalationTarget: EscalationTarget? = nil,
-            alsoFor: [QueueFacts] = [],
-            movedBy: PrincipalID? = nil,
-            needsHelpSince: Timestamp? = nil,
+            alsoFor: [QueueRef] = [],
+            movedBy: UserID? = nil,
+            alertedSince: Timestamp? = nil,
             isLiveChat: Bool = false,
             isUnverified: Bool = false,
             ringsUntil: Timestamp? = nil,
@@ -262,9 +262,9 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
             isExternalChat: Bool = false
         ) {
             self.status = status
-            self.owner = owner
-            self.ownerRole = ownerRole
-            self.ownershipVersion = ownershipVersion
+            self.assignee = assignee
+            self.assigneeRole = assigneeRole
+            self.assignmentVersion = assignmentVersion
             self.queue = queue
             self.team = team
             self.requester = requester
@@ -276,7 +276,7 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.escalationTarget = escalationTarget
             self.alsoFor = alsoFor
             self.movedBy = movedBy
-            self.needsHelpSince = needsHelpSince
+            self.alertedSince = alertedSince
             self.isLiveChat = isLiveChat
             self.isUnverified = isUnverified
             self.ringsUntil = ringsUntil
@@ -290,7 +290,7 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
             writer.plain(105, self.isInCall)
             writer.optional(100, self.ringsUntil)
             writer.plain(90, self.isLiveChat)
-            writer.optional(16, self.needsHelpSince)
+            writer.optional(16, self.alertedSince)
             writer.optional(15, self.movedBy)
             writer.repeated(14, self.alsoFor)
             writer.optional(13, self.escalationTarget)
@@ -302,17 +302,17 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
             writer.plain(7, self.requester)
             writer.plain(6, self.team)
             writer.plain(5, self.queue)
-            writer.plain(4, self.ownershipVersion)
-            writer.optional(3, self.ownerRole)
-            writer.optional(2, self.owner)
+            writer.plain(4, self.assignmentVersion)
+            writer.optional(3, self.assigneeRole)
+            writer.optional(2, self.assignee)
             writer.plain(1, self.status)
         }
 
         internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
             self.status = try reader.plain(1)
-            self.owner = try reader.optional(2)
-            self.ownerRole = try reader.optional(3)
-            self.ownershipVersion = try reader.plain(4)
+            self.assignee = try reader.optional(2)
+            self.assigneeRole = try reader.optional(3)
+            self.assignmentVersion = try reader.plain(4)
             self.queue = try reader.plain(5)
             self.team = try reader.plain(6)
             self.requester = try reader.plain(7)
@@ -324,7 +324,7 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.escalationTarget = try reader.optional(13)
             self.alsoFor = try reader.repeated(14)
             self.movedBy = try reader.optional(15)
-            self.needsHelpSince = try reader.optional(16)
+            self.alertedSince = try reader.optional(16)
             self.isLiveChat = try reader.plain(90)
             self.ringsUntil = try reader.optional(100)
             self.isInCall = try reader.plain(105)
@@ -339,19 +339,19 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
         get { box.value.status }
         _modify { Box.makeUnique(&box); yield &box.value.status }
     }
-    package var owner: PrincipalID? {
-        get { box.value.owner }
-        _modify { Box.makeUnique(&box); yield &box.value.owner }
+    package var assignee: UserID? {
+        get { box.value.assignee }
+        _modify { Box.makeUnique(&box); yield &box.value.assignee }
     }
-    /// The owner's role at the time of assignment.
-    package var ownerRole: Role? {
-        get { box.value.ownerRole }
-        _modify { Box.makeUnique(&box); yield &box.value.ownerRole }
+    /// The assignee's role at the time of assignment.
+    package var assigneeRole: Role? {
+        get { box.value.assigneeRole }
+        _modify { Box.makeUnique(&box); yield &box.value.assigneeRole }
     }
-    /// Grows with every change of owner.
-    package var ownershipVersion: UInt64 {
-        get { box.value.ownershipVersion }
-        _modify { Box.makeUnique(&box); yield &box.value.ownershipVersion }
+    /// Grows with every change of assignee.
+    package var assignmentVersion: UInt64 {
+        get { box.value.assignmentVersion }
+        _modify { Box.makeUnique(&box); yield &box.value.assignmentVersion }
     }
     /// The queue that the case belongs to.
     package var queue: QueueID {
@@ -364,7 +364,7 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
         _modify { Box.makeUnique(&box); yield &box.value.team }
     }
     /// The case's customer. Empty in an audit entry, and after the case has been erased.
-    package var requester: PrincipalID {
+    package var requester: UserID {
         get { box.value.requester }
         _modify { Box.makeUnique(&box); yield &box.value.requester }
     }
@@ -382,13 +382,13 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
         get { box.value.queuedAt }
         _modify { Box.makeUnique(&box); yield &box.value.queuedAt }
     }
-    /// The previous owner's role, if the case returned to its queue because that owner was absent. See
+    /// The previous assignee's role, if the case returned to its queue because that assignee was absent. See
     /// `CaseRecord.returnedFrom`.
     package var returnedFrom: Role? {
         get { box.value.returnedFrom }
         _modify { Box.makeUnique(&box); yield &box.value.returnedFrom }
     }
-    /// True if the case is offered to its owner, who must accept it before the offer expires.
+    /// True if the case is offered to its assignee, who must accept it before the offer expires.
     package var isRinging: Bool {
         get { box.value.isRinging }
         _modify { Box.makeUnique(&box); yield &box.value.isRinging }
@@ -399,19 +399,19 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
         _modify { Box.makeUnique(&box); yield &box.value.escalationTarget }
     }
     /// Other queues that see the case while it is new.
-    package var alsoFor: [QueueFacts] {
+    package var alsoFor: [QueueRef] {
         get { box.value.alsoFor }
         _modify { Box.makeUnique(&box); yield &box.value.alsoFor }
     }
     /// The agent who moved the case to this queue. Set while that agent can undo the move.
-    package var movedBy: PrincipalID? {
+    package var movedBy: UserID? {
         get { box.value.movedBy }
         _modify { Box.makeUnique(&box); yield &box.value.movedBy }
     }
     /// The time since which the case has had an active alert to supervisors.
-    package var needsHelpSince: Timestamp? {
-        get { box.value.needsHelpSince }
-        _modify { Box.makeUnique(&box); yield &box.value.needsHelpSince }
+    package var alertedSince: Timestamp? {
+        get { box.value.alertedSince }
+        _modify { Box.makeUnique(&box); yield &box.value.alertedSince }
     }
     /// True while the case is a live chat, so that its visitor's token opens it.
     package var isLiveChat: Bool {
@@ -442,28 +442,28 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
 
     package init(
         status: CaseStatus,
-        owner: PrincipalID? = nil,
-        ownerRole: Role? = nil,
-        ownershipVersion: UInt64 = 0,
+        assignee: UserID? = nil,
+        assigneeRole: Role? = nil,
+        assignmentVersion: UInt64 = 0,
         queue: QueueID,
         team: TeamID,
-        requester: PrincipalID = PrincipalID(""),
+        requester: UserID = UserID(""),
         isWithdrawn: Bool = false,
         priority: Priority,
         queuedAt: Timestamp,
         returnedFrom: Role? = nil,
         isRinging: Bool = false,
         escalationTarget: EscalationTarget? = nil,
-        alsoFor: [QueueFacts] = [],
-        movedBy: PrincipalID? = nil,
-        needsHelpSince: Timestamp? = nil,
+        alsoFor: [QueueRef] = [],
+        movedBy: UserID? = nil,
+        alertedSince: Timestamp? = nil,
         isLiveChat: Bool = false,
         isUnverified: Bool = false,
         ringsUntil: Timestamp? = nil,
         isInCall: Bool = false,
         isExternalChat: Bool = false
     ) {
-        box = Box(Fields(status: status, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, requester: requester, isWithdrawn: isWithdrawn, priority: priority, queuedAt: queuedAt, returnedFrom: returnedFrom, isRinging: isRinging, escalationTarget: escalationTarget, alsoFor: alsoFor, movedBy: movedBy, needsHelpSince: needsHelpSince, isLiveChat: isLiveChat, isUnverified: isUnverified, ringsUntil: ringsUntil, isInCall: isInCall, isExternalChat: isExternalChat))
+        box = Box(Fields(status: status, assignee: assignee, assigneeRole: assigneeRole, assignmentVersion: assignmentVersion, queue: queue, team: team, requester: requester, isWithdrawn: isWithdrawn, priority: priority, queuedAt: queuedAt, returnedFrom: returnedFrom, isRinging: isRinging, escalationTarget: escalationTarget, alsoFor: alsoFor, movedBy: movedBy, alertedSince: alertedSince, isLiveChat: isLiveChat, isUnverified: isUnverified, ringsUntil: ringsUntil, isInCall: isInCall, isExternalChat: isExternalChat))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -478,13 +478,13 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
 package struct SaltedActor: Hashable, Sendable, ProtoMessage {
     /// The command's salt.
     package var salt: [UInt8]
-    package var id: PrincipalID
+    package var id: UserID
     /// The source of the command, such as a network address.
     package var origin: String
 
     package init(
         salt: [UInt8] = [],
-        id: PrincipalID,
+        id: UserID,
         origin: String = ""
     ) {
         self.salt = salt
@@ -518,10 +518,10 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
     indirect case created(NewCase)
     /// The status changed.
     case statusChanged(from: CaseStatus, to: CaseStatus, action: ActionName, reason: String)
-    /// The owner changed; the role is the new owner's.
-    case ownerChanged(from: PrincipalID?, to: PrincipalID?, role: Role?)
+    /// The assignee changed; the role is the new assignee's.
+    case assigneeChanged(from: UserID?, to: UserID?, role: Role?)
     /// The case moved to another queue.
-    case queueChanged(from: QueueID, to: QueueFacts)
+    case queueChanged(from: QueueID, to: QueueRef)
     /// A public comment, or a third party's message.
     indirect case commentAdded(CaseMessage, byThirdParty: Bool)
     /// An internal note.
@@ -534,11 +534,11 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
     case parked(reason: String, until: Timestamp?)
     /// The case began waiting for a reply.
     case waiting(PendingReason)
-    /// Records the status that the case had before it was assigned. If the new owner has not
+    /// Records the status that the case had before it was assigned. If the new assignee has not
     /// accepted the case by `until`, the case returns to that status.
     case assignedFrom(CaseStatus, until: Timestamp?)
     /// An agent declined an offer.
-    case declined(by: PrincipalID)
+    case declined(by: UserID)
     /// A solution was sent at `at`. The timer may close the case at `dueAt`.
     case resolved(at: Timestamp, dueAt: Timestamp)
     /// The resolved case was reopened.
@@ -551,17 +551,17 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
     /// A mail, chat or call was attached to the case.
     case interactionAttached(Interaction, text: String)
     /// The requester submitted feedback.
-    case surveySubmitted(Survey)
+    case rated(SatisfactionRating)
     /// The content was erased. The actor, time and reason are kept.
     case erased(reason: String)
     /// A mail to the customer was delivered or failed.
     case deliveryEnded(DeliveryReport)
     /// A service-level deadline is near or was missed.
-    case serviceLevel(ServiceGoal, isLate: Bool)
+    case sla(ServiceGoal, isLate: Bool)
     /// Supervisors were alerted that the case needs help.
-    case calledForHelp(HelpReason)
+    case supervisorAlerted(AlertReason)
     /// A supervisor marked the case's alert as handled.
-    case helped
+    case alertDismissed
     /// Staff classified a mail sender, for example as the customer, a participant or a machine.
     case senderMarked(Sender)
     /// A reviewer rated the conversation.
@@ -595,7 +595,7 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
         switch self {
         case .created: 1
         case .statusChanged: 2
-        case .ownerChanged: 3
+        case .assigneeChanged: 3
         case .queueChanged: 4
         case .commentAdded: 5
         case .noteAdded: 6
@@ -611,12 +611,12 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
         case .tagChanged: 16
         case .linked: 17
         case .interactionAttached: 18
-        case .surveySubmitted: 19
+        case .rated: 19
         case .erased: 20
         case .deliveryEnded: 21
-        case .serviceLevel: 22
-        case .calledForHelp: 23
-        case .helped: 24
+        case .sla: 22
+        case .supervisorAlerted: 23
+        case .alertDismissed: 24
         case .senderMarked: 25
         case .reviewed: 26
         case .repliesUnseen: 27
@@ -644,7 +644,7 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(2, since: end)
-        case .ownerChanged(let value1, let value2, let value3):
+        case .assigneeChanged(let value1, let value2, let value3):
             let end = writer.count
             writer.optional(3, value3)
             writer.optional(2, value2)
@@ -713,7 +713,7 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(18, since: end)
-        case .surveySubmitted(let value19):
+        case .rated(let value19):
             writer.put(19, value19)
         case .erased(let value1):
             let end = writer.count
@@ -721,14 +721,14 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
             writer.nest(20, since: end)
         case .deliveryEnded(let value21):
             writer.put(21, value21)
-        case .serviceLevel(let value1, let value2):
+        case .sla(let value1, let value2):
             let end = writer.count
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(22, since: end)
-        case .calledForHelp(let value23):
+        case .supervisorAlerted(let value23):
             writer.put(23, value23)
-        case .helped:
+        case .alertDismissed:
             let end = writer.count
             writer.nest(24, since: end)
         case .senderMarked(let value25):
@@ -776,7 +776,7 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
             try reader.advance()
         case 3:
             let outer = try reader.enter()
-            self = .ownerChanged(from: try reader.optional(1), to: try reader.optional(2), role: try reader.optional(3))
+            self = .assigneeChanged(from: try reader.optional(1), to: try reader.optional(2), role: try reader.optional(3))
             try reader.leave(outer)
             try reader.advance()
         case 4:
@@ -846,7 +846,7 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
             try reader.leave(outer)
             try reader.advance()
         case 19:
-            self = .surveySubmitted(try reader.take())
+            self = .rated(try reader.take())
         case 20:
             let outer = try reader.enter()
             self = .erased(reason: try reader.plain(1))
@@ -856,14 +856,14 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
             self = .deliveryEnded(try reader.take())
         case 22:
             let outer = try reader.enter()
-            self = .serviceLevel(try reader.plain(1), isLate: try reader.plain(2))
+            self = .sla(try reader.plain(1), isLate: try reader.plain(2))
             try reader.leave(outer)
             try reader.advance()
         case 23:
-            self = .calledForHelp(try reader.take())
+            self = .supervisorAlerted(try reader.take())
         case 24:
             let outer = try reader.enter()
-            self = .helped
+            self = .alertDismissed
             try reader.leave(outer)
             try reader.advance()
         case 25:
@@ -907,7 +907,7 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
         switch (left, right) {
         case (.created(let left1), .created(let right1)): return left1 == right1
         case (.statusChanged(let left1, let left2, let left3, let left4), .statusChanged(let right1, let right2, let right3, let right4)): return left1 == right1 && left2 == right2 && left3 == right3 && left4.hasSameBytes(as: right4)
-        case (.ownerChanged(let left1, let left2, let left3), .ownerChanged(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
+        case (.assigneeChanged(let left1, let left2, let left3), .assigneeChanged(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
         case (.queueChanged(let left1, let left2), .queueChanged(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.commentAdded(let left1, let left2), .commentAdded(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.noteAdded(let left1, let left2), .noteAdded(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
@@ -922,11 +922,11 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
         case (.tagChanged(let left1, let left2), .tagChanged(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
         case (.linked(let left17), .linked(let right17)): return left17 == right17
         case (.interactionAttached(let left1, let left2), .interactionAttached(let right1, let right2)): return left1 == right1 && left2.hasSameBytes(as: right2)
-        case (.surveySubmitted(let left19), .surveySubmitted(let right19)): return left19 == right19
+        case (.rated(let left19), .rated(let right19)): return left19 == right19
         case (.erased(let left1), .erased(let right1)): return left1.hasSameBytes(as: right1)
         case (.deliveryEnded(let left21), .deliveryEnded(let right21)): return left21 == right21
-        case (.serviceLevel(let left1, let left2), .serviceLevel(let right1, let right2)): return left1 == right1 && left2 == right2
-        case (.calledForHelp(let left23), .calledForHelp(let right23)): return left23 == right23
+        case (.sla(let left1, let left2), .sla(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.supervisorAlerted(let left23), .supervisorAlerted(let right23)): return left23 == right23
         case (.senderMarked(let left25), .senderMarked(let right25)): return left25 == right25
         case (.reviewed(let left26), .reviewed(let right26)): return left26 == right26
         case (.repliesUnseen(let left1, let left2), .repliesUnseen(let right1, let right2)): return left1 == right1 && left2 == right2
@@ -1246,14 +1246,14 @@ package struct CaseStatistics: Hashable, Sendable, ProtoMessage, CustomReflectab
         internal var resolved: UInt64
         internal var closed: UInt64
         internal var reopened: UInt64
-        internal var solvedAtOnce: UInt64
-        internal var thanks: UInt64
-        internal var surveys: UInt64
-        internal var ratings: UInt64
-        internal var promised: UInt64
-        internal var inTime: UInt64
-        internal var firstAnswer: DurationSketch
-        internal var solution: DurationSketch
+        internal var firstContactResolutions: UInt64
+        internal var noReplyNeeded: UInt64
+        internal var ratingCount: UInt64
+        internal var ratingSum: UInt64
+        internal var slaTargets: UInt64
+        internal var slaMet: UInt64
+        internal var firstResponseTime: DurationSketch
+        internal var resolutionTime: DurationSketch
         internal var backlog: Backlog
         internal var resolvedByAI: UInt64
         internal var dissatisfied: UInt64
@@ -1262,23 +1262,23 @@ package struct CaseStatistics: Hashable, Sendable, ProtoMessage, CustomReflectab
         internal var replies: UInt64
         internal var missedCalls: UInt64
         internal var reviews: UInt64
-        internal var reviewRatings: UInt64
-        internal var firstAnswerBusiness: DurationSketch
-        internal var solutionBusiness: DurationSketch
+        internal var reviewRatingSum: UInt64
+        internal var firstResponseBusinessTime: DurationSketch
+        internal var resolutionBusinessTime: DurationSketch
 
         internal init(
             created: Int64 = 0,
             resolved: UInt64 = 0,
             closed: UInt64 = 0,
             reopened: UInt64 = 0,
-            solvedAtOnce: UInt64 = 0,
-            thanks: UInt64 = 0,
-            surveys: UInt64 = 0,
-            ratings: UInt64 = 0,
-            promised: UInt64 = 0,
-            inTime: UInt64 = 0,
-            firstAnswer: DurationSketch = DurationSketch(),
-            solution: DurationSketch = DurationSketch(),
+            firstContactResolutions: UInt64 = 0,
+            noReplyNeeded: UInt64 = 0,
+            ratingCount: UInt64 = 0,
+            ratingSum: UInt64 = 0,
+            slaTargets: UInt64 = 0,
+            slaMet: UInt64 = 0,
+            firstResponseTime: DurationSketch = DurationSketch(),
+            resolutionTime: DurationSketch = DurationSketch(),
             backlog: Backlog = Backlog(),
             resolvedByAI: UInt64 = 0,
             dissatisfied: UInt64 = 0,
@@ -1287,22 +1287,22 @@ package struct CaseStatistics: Hashable, Sendable, ProtoMessage, CustomReflectab
             replies: UInt64 = 0,
             missedCalls: UInt64 = 0,
             reviews: UInt64 = 0,
-            reviewRatings: UInt64 = 0,
-            firstAnswerBusiness: DurationSketch = DurationSketch(),
-            solutionBusiness: DurationSketch = DurationSketch()
+            reviewRatingSum: UInt64 = 0,
+            firstResponseBusinessTime: DurationSketch = DurationSketch(),
+            resolutionBusinessTime: DurationSketch = DurationSketch()
         ) {
             self.created = created
             self.resolved = resolved
             self.closed = closed
             self.reopened = reopened
-            self.solvedAtOnce = solvedAtOnce
-            self.thanks = thanks
-            self.surveys = surveys
-            self.ratings = ratings
-            self.promised = promised
-            self.inTime = inTime
-            self.firstAnswer = firstAnswer
-            self.solution = solution
+            self.firstContactResolutions = firstContactResolutions
+            self.noReplyNeeded = noReplyNeeded
+            self.ratingCount = ratingCount
+            self.ratingSum = ratingSum
+            self.slaTargets = slaTargets
+            self.slaMet = slaMet
+            self.firstResponseTime = firstResponseTime
+            self.resolutionTime = resolutionTime
             self.backlog = backlog
             self.resolvedByAI = resolvedByAI
             self.dissatisfied = dissatisfied
@@ -1311,15 +1311,15 @@ package struct CaseStatistics: Hashable, Sendable, ProtoMessage, CustomReflectab
             self.replies = replies
             self.missedCalls = missedCalls
             self.reviews = reviews
-            self.reviewRatings = reviewRatings
-            self.firstAnswerBusiness = firstAnswerBusiness
-            self.solutionBusiness = solutionBusiness
+            self.reviewRatingSum = reviewRatingSum
+            self.firstResponseBusinessTime = firstResponseBusinessTime
+            self.resolutionBusinessTime = resolutionBusinessTime
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
-            writer.plain(220, self.solutionBusiness)
-            writer.plain(219, self.firstAnswerBusiness)
-            writer.plain(218, self.reviewRatings)
+            writer.plain(220, self.resolutionBusinessTime)
+            writer.plain(219, self.firstResponseBusinessTime)
+            writer.plain(218, self.reviewRatingSum)
             writer.plain(217, self.reviews)
             writer.plain(216, self.missedCalls)
             writer.plain(215, self.replies)
@@ -1328,14 +1328,14 @@ package struct CaseStatistics: Hashable, Sendable, ProtoMessage, CustomReflectab
             writer.plain(191, self.dissatisfied)
             writer.plain(190, self.resolvedByAI)
             writer.plain(13, self.backlog)
-            writer.plain(12, self.solution)
-            writer.plain(11, self.firstAnswer)
-            writer.plain(10, self.inTime)
-            writer.plain(9, self.promised)
-            writer.plain(8, self.ratings)
-            writer.plain(7, self.surveys)
-            writer.plain(6, self.thanks)
-            writer.plain(5, self.solvedAtOnce)
+            writer.plain(12, self.resolutionTime)
+            writer.plain(11, self.firstResponseTime)
+            writer.plain(10, self.slaMet)
+            writer.plain(9, self.slaTargets)
+            writer.plain(8, self.ratingSum)
+            writer.plain(7, self.ratingCount)
+            writer.plain(6, self.noReplyNeeded)
+            writer.plain(5, self.firstContactResolutions)
             writer.plain(4, self.reopened)
             writer.plain(3, self.closed)
             writer.plain(2, self.resolved)
@@ -1347,14 +1347,14 @@ package struct CaseStatistics: Hashable, Sendable, ProtoMessage, CustomReflectab
             self.resolved = try reader.plain(2)
             self.closed = try reader.plain(3)
             self.reopened = try reader.plain(4)
-            self.solvedAtOnce = try reader.plain(5)
-            self.thanks = try reader.plain(6)
-            self.surveys = try reader.plain(7)
-            self.ratings = try reader.plain(8)
-            self.promised = try reader.plain(9)
-            self.inTime = try reader.plain(10)
-            self.firstAnswer = try reader.plain(11)
-            self.solution = try reader.plain(12)
+            self.firstContactResolutions = try reader.plain(5)
+            self.noReplyNeeded = try reader.plain(6)
+            self.ratingCount = try reader.plain(7)
+            self.ratingSum = try reader.plain(8)
+            self.slaTargets = try reader.plain(9)
+            self.slaMet = try reader.plain(10)
+            self.firstResponseTime = try reader.plain(11)
+            self.resolutionTime = try reader.plain(12)
             self.backlog = try reader.plain(13)
             self.resolvedByAI = try reader.plain(190)
             self.dissatisfied = try reader.plain(191)
@@ -1363,9 +1363,9 @@ package struct CaseStatistics: Hashable, Sendable, ProtoMessage, CustomReflectab
             self.replies = try reader.plain(215)
             self.missedCalls = try reader.plain(216)
             self.reviews = try reader.plain(217)
-            self.reviewRatings = try reader.plain(218)
-            self.firstAnswerBusiness = try reader.plain(219)
-            self.solutionBusiness = try reader.plain(220)
+            self.reviewRatingSum = try reader.plain(218)
+            self.firstResponseBusinessTime = try reader.plain(219)
+            self.resolutionBusinessTime = try reader.plain(220)
         }
     }
 
@@ -1387,37 +1387,37 @@ package struct CaseStatistics: Hashable, Sendable, ProtoMessage, CustomReflectab
         get { box.value.reopened }
         _modify { Box.makeUnique(&box); yield &box.value.reopened }
     }
-    package var solvedAtOnce: UInt64 {
-        get { box.value.solvedAtOnce }
-        _modify { Box.makeUnique(&box); yield &box.value.solvedAtOnce }
+    package var firstContactResolutions: UInt64 {
+        get { box.value.firstContactResolutions }
+        _modify { Box.makeUnique(&box); yield &box.value.firstContactResolutions }
     }
-    package var thanks: UInt64 {
-        get { box.value.thanks }
-        _modify { Box.makeUnique(&box); yield &box.value.thanks }
+    package var noReplyNeeded: UInt64 {
+        get { box.value.noReplyNeeded }
+        _modify { Box.makeUnique(&box); yield &box.value.noReplyNeeded }
     }
-    package var surveys: UInt64 {
-        get { box.value.surveys }
-        _modify { Box.makeUnique(&box); yield &box.value.surveys }
+    package var ratingCount: UInt64 {
+        get { box.value.ratingCount }
+        _modify { Box.makeUnique(&box); yield &box.value.ratingCount }
     }
-    package var ratings: UInt64 {
-        get { box.value.ratings }
-        _modify { Box.makeUnique(&box); yield &box.value.ratings }
+    package var ratingSum: UInt64 {
+        get { box.value.ratingSum }
+        _modify { Box.makeUnique(&box); yield &box.value.ratingSum }
     }
-    package var promised: UInt64 {
-        get { box.value.promised }
-        _modify { Box.makeUnique(&box); yield &box.value.promised }
+    package var slaTargets: UInt64 {
+        get { box.value.slaTargets }
+        _modify { Box.makeUnique(&box); yield &box.value.slaTargets }
     }
-    package var inTime: UInt64 {
-        get { box.value.inTime }
-        _modify { Box.makeUnique(&box); yield &box.value.inTime }
+    package var slaMet: UInt64 {
+        get { box.value.slaMet }
+        _modify { Box.makeUnique(&box); yield &box.value.slaMet }
     }
-    package var firstAnswer: DurationSketch {
-        get { box.value.firstAnswer }
-        _modify { Box.makeUnique(&box); yield &box.value.firstAnswer }
+    package var firstResponseTime: DurationSketch {
+        get { box.value.firstResponseTime }
+        _modify { Box.makeUnique(&box); yield &box.value.firstResponseTime }
     }
-    package var solution: DurationSketch {
-        get { box.value.solution }
-        _modify { Box.makeUnique(&box); yield &box.value.solution }
+    package var resolutionTime: DurationSketch {
+        get { box.value.resolutionTime }
+        _modify { Box.makeUnique(&box); yield &box.value.resolutionTime }
     }
     /// The change in the number of unresolved cases during the period. In the special row
     /// `StatisticsKey.now`, this is the current number instead.
@@ -1458,17 +1458,17 @@ package struct CaseStatistics: Hashable, Sendable, ProtoMessage, CustomReflectab
         get { box.value.reviews }
         _modify { Box.makeUnique(&box); yield &box.value.reviews }
     }
-    package var reviewRatings: UInt64 {
-        get { box.value.reviewRatings }
-        _modify { Box.makeUnique(&box); yield &box.value.reviewRatings }
+    package var reviewRatingSum: UInt64 {
+        get { box.value.reviewRatingSum }
+        _modify { Box.makeUnique(&box); yield &box.value.reviewRatingSum }
     }
-    package var firstAnswerBusiness: DurationSketch {
-        get { box.value.firstAnswerBusiness }
-        _modify { Box.makeUnique(&box); yield &box.value.firstAnswerBusiness }
+    package var firstResponseBusinessTime: DurationSketch {
+        get { box.value.firstResponseBusinessTime }
+        _modify { Box.makeUnique(&box); yield &box.value.firstResponseBusinessTime }
     }
-    package var solutionBusiness: DurationSketch {
-        get { box.value.solutionBusiness }
-        _modify { Box.makeUnique(&box); yield &box.value.solutionBusiness }
+    package var resolutionBusinessTime: DurationSketch {
+        get { box.value.resolutionBusinessTime }
+        _modify { Box.makeUnique(&box); yield &box.value.resolutionBusinessTime }
     }
 
     package init(
@@ -1476,14 +1476,14 @@ package struct CaseStatistics: Hashable, Sendable, ProtoMessage, CustomReflectab
         resolved: UInt64 = 0,
         closed: UInt64 = 0,
         reopened: UInt64 = 0,
-        solvedAtOnce: UInt64 = 0,
-        thanks: UInt64 = 0,
-        surveys: UInt64 = 0,
-        ratings: UInt64 = 0,
-        promised: UInt64 = 0,
-        inTime: UInt64 = 0,
-        firstAnswer: DurationSketch = DurationSketch(),
-        solution: DurationSketch = DurationSketch(),
+        firstContactResolutions: UInt64 = 0,
+        noReplyNeeded: UInt64 = 0,
+        ratingCount: UInt64 = 0,
+        ratingSum: UInt64 = 0,
+        slaTargets: UInt64 = 0,
+        slaMet: UInt64 = 0,
+        firstResponseTime: DurationSketch = DurationSketch(),
+        resolutionTime: DurationSketch = DurationSketch(),
         backlog: Backlog = Backlog(),
         resolvedByAI: UInt64 = 0,
         dissatisfied: UInt64 = 0,
@@ -1492,11 +1492,11 @@ package struct CaseStatistics: Hashable, Sendable, ProtoMessage, CustomReflectab
         replies: UInt64 = 0,
         missedCalls: UInt64 = 0,
         reviews: UInt64 = 0,
-        reviewRatings: UInt64 = 0,
-        firstAnswerBusiness: DurationSketch = DurationSketch(),
-        solutionBusiness: DurationSketch = DurationSketch()
+        reviewRatingSum: UInt64 = 0,
+        firstResponseBusinessTime: DurationSketch = DurationSketch(),
+        resolutionBusinessTime: DurationSketch = DurationSketch()
     ) {
-        box = Box(Fields(created: created, resolved: resolved, closed: closed, reopened: reopened, solvedAtOnce: solvedAtOnce, thanks: thanks, surveys: surveys, ratings: ratings, promised: promised, inTime: inTime, firstAnswer: firstAnswer, solution: solution, backlog: backlog, resolvedByAI: resolvedByAI, dissatisfied: dissatisfied, satisfied: satisfied, arrivals: arrivals, replies: replies, missedCalls: missedCalls, reviews: reviews, reviewRatings: reviewRatings, firstAnswerBusiness: firstAnswerBusiness, solutionBusiness: solutionBusiness))
+        box = Box(Fields(created: created, resolved: resolved, closed: closed, reopened: reopened, firstContactResolutions: firstContactResolutions, noReplyNeeded: noReplyNeeded, ratingCount: ratingCount, ratingSum: ratingSum, slaTargets: slaTargets, slaMet: slaMet, firstResponseTime: firstResponseTime, resolutionTime: resolutionTime, backlog: backlog, resolvedByAI: resolvedByAI, dissatisfied: dissatisfied, satisfied: satisfied, arrivals: arrivals, replies: replies, missedCalls: missedCalls, reviews: reviews, reviewRatingSum: reviewRatingSum, firstResponseBusinessTime: firstResponseBusinessTime, resolutionBusinessTime: resolutionBusinessTime))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -1543,18 +1543,18 @@ package struct DurationSketch: Hashable, Sendable, ProtoMessage {
 /// are the change during that period.
 package struct Backlog: Hashable, Sendable, ProtoMessage {
     /// New and escalated cases, which wait for staff to take them.
-    package var waiting: Int64
-    /// Assigned and open cases, which wait for their owners.
+    package var unassigned: Int64
+    /// Assigned and open cases, which wait for their assignees.
     package var open: Int64
     /// Parked and pending cases, which wait for another party.
     package var pending: Int64
 
     package init(
-        waiting: Int64 = 0,
+        unassigned: Int64 = 0,
         open: Int64 = 0,
         pending: Int64 = 0
     ) {
-        self.waiting = waiting
+        self.unassigned = unassigned
         self.open = open
         self.pending = pending
     }
@@ -1562,11 +1562,11 @@ package struct Backlog: Hashable, Sendable, ProtoMessage {
     package func writeFields(to writer: inout ProtoWriter) {
         writer.plain(3, self.pending)
         writer.plain(2, self.open)
-        writer.plain(1, self.waiting)
+        writer.plain(1, self.unassigned)
     }
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.waiting = try reader.plain(1)
+        self.unassigned = try reader.plain(1)
         self.open = try reader.plain(2)
         self.pending = try reader.plain(3)
     }

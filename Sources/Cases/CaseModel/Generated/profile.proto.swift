@@ -9,7 +9,7 @@ package struct ProfileRecord: Hashable, Sendable, ProtoMessage {
     package var version: UInt64
     package var details: ProfileDetails
     /// Never empty. An identity that an older profile has too belongs to that one.
-    package var identities: [PrincipalID]
+    package var identities: [UserID]
     package var notes: [ProfileNote]
     package var merges: [ProfileMerge]
     /// The last number that a note or a merge was given.
@@ -23,7 +23,7 @@ package struct ProfileRecord: Hashable, Sendable, ProtoMessage {
         id: CaseID,
         version: UInt64 = 0,
         details: ProfileDetails,
-        identities: [PrincipalID] = [],
+        identities: [UserID] = [],
         notes: [ProfileNote] = [],
         merges: [ProfileMerge] = [],
         lastNumber: UInt64 = 0,
@@ -71,7 +71,7 @@ package struct ProfileEvent: Hashable, Sendable, ProtoMessage {
     package var field: String
     package var from: String
     package var to: String
-    package var by: PrincipalID
+    package var by: UserID
     package var at: Timestamp
     /// The profile's version after the change.
     package var version: UInt64
@@ -80,7 +80,7 @@ package struct ProfileEvent: Hashable, Sendable, ProtoMessage {
         field: String = "",
         from: String = "",
         to: String = "",
-        by: PrincipalID,
+        by: UserID,
         at: Timestamp,
         version: UInt64 = 0
     ) {
@@ -127,7 +127,7 @@ package struct ProfileFeedRow: Hashable, Sendable, ProtoMessage {
     /// The profile's version after the change.
     package var version: UInt64
     /// Empty for an erasure.
-    package var by: PrincipalID
+    package var by: UserID
     package var isMerge: Bool
     /// The profile that the merge has hidden, if the other customer had one.
     package var merged: CaseID?
@@ -136,7 +136,7 @@ package struct ProfileFeedRow: Hashable, Sendable, ProtoMessage {
     package init(
         id: CaseID,
         version: UInt64 = 0,
-        by: PrincipalID,
+        by: UserID,
         isMerge: Bool = false,
         merged: CaseID? = nil,
         isErasure: Bool = false
@@ -213,7 +213,7 @@ package struct ProfileDetails: Hashable, Sendable, ProtoMessage {
 package struct ProfileNote: Hashable, Sendable, ProtoMessage {
     package var number: UInt64
     package var text: String
-    package var by: PrincipalID
+    package var by: UserID
     package var at: Timestamp
     /// The number of the merge that brought the note, or 0.
     package var merge: UInt64
@@ -221,7 +221,7 @@ package struct ProfileNote: Hashable, Sendable, ProtoMessage {
     package init(
         number: UInt64 = 0,
         text: String = "",
-        by: PrincipalID,
+        by: UserID,
         at: Timestamp,
         merge: UInt64 = 0
     ) {
@@ -263,18 +263,18 @@ package struct ProfileMerge: Hashable, Sendable, ProtoMessage {
     package var number: UInt64
     /// The other customer's name.
     package var name: String
-    package var identities: [PrincipalID]
+    package var identities: [UserID]
     /// The values that the profile lacked and took from the other customer.
     package var filled: ProfileDetails
-    package var by: PrincipalID
+    package var by: UserID
     package var at: Timestamp
 
     package init(
         number: UInt64 = 0,
         name: String = "",
-        identities: [PrincipalID] = [],
+        identities: [UserID] = [],
         filled: ProfileDetails,
-        by: PrincipalID,
+        by: UserID,
         at: Timestamp
     ) {
         self.number = number
@@ -318,18 +318,18 @@ package struct ProfileMerge: Hashable, Sendable, ProtoMessage {
 package struct ProfileCommand: Hashable, Sendable, ProtoMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var id: CaseID?
-        internal var identity: PrincipalID
+        internal var identity: UserID
         internal var name: String
-        internal var by: PrincipalID
+        internal var by: UserID
         internal var expectedVersion: UInt64?
         internal var action: ProfileAction
         internal var merged: CaseID?
 
         internal init(
             id: CaseID? = nil,
-            identity: PrincipalID,
+            identity: UserID,
             name: String = "",
-            by: PrincipalID,
+            by: UserID,
             expectedVersion: UInt64? = nil,
             action: ProfileAction,
             merged: CaseID? = nil
@@ -383,7 +383,7 @@ package struct ProfileCommand: Hashable, Sendable, ProtoMessage, CustomReflectab
         _modify { Box.makeUnique(&box); yield &box.value.id }
     }
     /// The first identity of a new profile. It has chosen the shard.
-    package var identity: PrincipalID {
+    package var identity: UserID {
         get { box.value.identity }
         _modify { Box.makeUnique(&box); yield &box.value.identity }
     }
@@ -392,7 +392,7 @@ package struct ProfileCommand: Hashable, Sendable, ProtoMessage, CustomReflectab
         get { box.value.name }
         _modify { Box.makeUnique(&box); yield &box.value.name }
     }
-    package var by: PrincipalID {
+    package var by: UserID {
         get { box.value.by }
         _modify { Box.makeUnique(&box); yield &box.value.by }
     }
@@ -412,9 +412,9 @@ package struct ProfileCommand: Hashable, Sendable, ProtoMessage, CustomReflectab
 
     package init(
         id: CaseID? = nil,
-        identity: PrincipalID,
+        identity: UserID,
         name: String = "",
-        by: PrincipalID,
+        by: UserID,
         expectedVersion: UInt64? = nil,
         action: ProfileAction,
         merged: CaseID? = nil
@@ -432,11 +432,11 @@ package struct ProfileCommand: Hashable, Sendable, ProtoMessage, CustomReflectab
 package enum ProfileAction: Hashable, Sendable, ProtoMessage {
     case change(ProfileChange)
     /// Adds another customer's data. Their own profile, if any, stays as it is, hidden by this one.
-    case merge(ProfileDetails, identities: [PrincipalID], notes: [ProfileNote])
+    case merge(ProfileDetails, identities: [UserID], notes: [ProfileNote])
     /// Holds the merge's number, or 0 for the latest.
     case undoMerge(UInt64)
     /// Takes an erased person's identities out of the history of a profile that once had them.
-    case forget([PrincipalID])
+    case forget([UserID])
     /// Counts as a change of a profile that was merged away, and is a customer of its own again.
     case reappear
 
@@ -499,13 +499,13 @@ package enum ProfileAction: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// See `v1.ChangeCustomerRequest`.
+/// See `v1.UpdateCustomerRequest`.
 package struct ProfileChange: Hashable, Sendable, ProtoMessage {
     package var name: String?
     package var company: String?
     package var language: String?
-    package var addIdentities: [PrincipalID]
-    package var removeIdentities: [PrincipalID]
+    package var addIdentities: [UserID]
+    package var removeIdentities: [UserID]
     package var addNote: String
     package var removeNote: UInt64
     package var externalID: String?
@@ -514,8 +514,8 @@ package struct ProfileChange: Hashable, Sendable, ProtoMessage {
         name: String? = nil,
         company: String? = nil,
         language: String? = nil,
-        addIdentities: [PrincipalID] = [],
-        removeIdentities: [PrincipalID] = [],
+        addIdentities: [UserID] = [],
+        removeIdentities: [UserID] = [],
         addNote: String = "",
         removeNote: UInt64 = 0,
         externalID: String? = nil

@@ -108,10 +108,10 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
     indirect case onCase(CaseCommand, IdempotencyScope)
     /// Registers the key of an incoming mail, chat or call, to detect duplicates. The key determines
     /// the shard. If the contact was already added to a case, returns that case.
-    case claim(key: String, channel: PrincipalID, contentHash: SHA256Digest)
+    case claim(key: String, channel: UserID, contentHash: SHA256Digest)
     /// Records the case that an incoming mail, chat or call was added to, under its deduplication
     /// key. Once stored, the case ID never changes.
-    case recordClaim(key: String, channel: PrincipalID, caseID: CaseID)
+    case recordClaim(key: String, channel: UserID, caseID: CaseID)
     /// Closes or resumes one batch of the cases that are due at `asOf`. Sent by the coordinator.
     case sweep(epoch: Epoch, asOf: Timestamp, limit: UInt32, heldThrough: Timestamp = .zero, reads: [MailboxRead] = [])
     /// Starts the nightly run with this number, and advances the shard's clock to the run's cutoff
@@ -120,14 +120,14 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
     /// Archives one batch of the cases that were closed before the nightly run's cutoff time. Sent
     /// by the coordinator.
     case archivePage(epoch: Epoch, night: UInt64, boundary: Timestamp, limit: UInt32)
-    /// Records that a principal was removed from the directory, and releases one batch of their
+    /// Records that a user was removed from the directory, and releases one batch of their
     /// cases.
-    case ownerGone(epoch: Epoch, principal: PrincipalID, limit: UInt32)
-    /// Records that a principal is in the directory again.
-    case ownerBack(epoch: Epoch, principal: PrincipalID)
+    case assigneeGone(epoch: Epoch, user: UserID, limit: UInt32)
+    /// Records that a user is in the directory again.
+    case assigneeBack(epoch: Epoch, user: UserID)
     /// Offers a waiting case to an agent, using capacity that the coordinator has reserved in its
     /// current epoch. Returns 1 if the agent now has the case.
-    case offer(epoch: Epoch, CaseID, to: AgentFacts, reservation: UInt64, lasting: TimeSpan?)
+    case offer(epoch: Epoch, CaseID, to: AgentInfo, reservation: UInt64, lasting: TimeSpan?)
     /// Cancels the coordinator's reservations of agent capacity, up to this sequence number.
     case endReservations(epoch: Epoch, through: UInt64)
     /// Stops a queue from accepting cases, in preparation for removing the queue. Returns the number
@@ -152,7 +152,7 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
     /// empty key always counts.
     case allowAutomatic(address: String, perHour: UInt32, key: String)
     /// Adds a mail that created no case to the list of refused mails. Returns 1 if its key is new.
-    case refuseMail(key: String, RefusedMailRecord)
+    case rejectEmail(key: String, RejectedEmailRecord)
     /// Switches the shard to the format, rules and columns of this cluster version, starting at this
     /// entry. A lower version is ignored.
     case raiseVersion(ClusterVersion)
@@ -174,7 +174,7 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
     case eraseProfile(CaseID)
     /// Ends a person's mention, if its note is at or before the entry `through`. This is no change of
     /// the case: it gets no new version and no history entry. Returns 1 if there was such a mention.
-    case readMention(CaseID, by: PrincipalID, through: UInt64)
+    case readMention(CaseID, by: UserID, through: UInt64)
     /// Gives no case number up to this one any more. Sent by a restore.
     case skipNumbers(CaseNumber)
 
@@ -187,8 +187,8 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         case .sweep: 4
         case .beginNight: 5
         case .archivePage: 6
-        case .ownerGone: 7
-        case .ownerBack: 8
+        case .assigneeGone: 7
+        case .assigneeBack: 8
         case .offer: 9
         case .endReservations: 10
         case .closeQueue: 11
@@ -197,7 +197,7 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         case .retryDeliveries: 14
         case .setService: 15
         case .allowAutomatic: 16
-        case .refuseMail: 17
+        case .rejectEmail: 17
         case .raiseVersion: 18
         case .putChunk: 19
         case .repairFile: 27
@@ -250,13 +250,13 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(6, since: end)
-        case .ownerGone(let value1, let value2, let value3):
+        case .assigneeGone(let value1, let value2, let value3):
             let end = writer.count
             writer.plain(3, value3)
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(7, since: end)
-        case .ownerBack(let value1, let value2):
+        case .assigneeBack(let value1, let value2):
             let end = writer.count
             writer.plain(2, value2)
             writer.plain(1, value1)
@@ -305,7 +305,7 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(16, since: end)
-        case .refuseMail(let value1, let value2):
+        case .rejectEmail(let value1, let value2):
             let end = writer.count
             writer.plain(2, value2)
             writer.plain(1, value1)
@@ -387,12 +387,12 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             try reader.advance()
         case 7:
             let outer = try reader.enter()
-            self = .ownerGone(epoch: try reader.plain(1), principal: try reader.plain(2), limit: try reader.plain(3))
+            self = .assigneeGone(epoch: try reader.plain(1), user: try reader.plain(2), limit: try reader.plain(3))
             try reader.leave(outer)
             try reader.advance()
         case 8:
             let outer = try reader.enter()
-            self = .ownerBack(epoch: try reader.plain(1), principal: try reader.plain(2))
+            self = .assigneeBack(epoch: try reader.plain(1), user: try reader.plain(2))
             try reader.leave(outer)
             try reader.advance()
         case 9:
@@ -434,7 +434,7 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             try reader.advance()
         case 17:
             let outer = try reader.enter()
-            self = .refuseMail(key: try reader.plain(1), try reader.plain(2))
+            self = .rejectEmail(key: try reader.plain(1), try reader.plain(2))
             try reader.leave(outer)
             try reader.advance()
         case 18:
@@ -486,8 +486,8 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         case (.sweep(let left1, let left2, let left3, let left4, let left5), .sweep(let right1, let right2, let right3, let right4, let right5)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4 && left5 == right5
         case (.beginNight(let left1, let left2, let left3), .beginNight(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
         case (.archivePage(let left1, let left2, let left3, let left4), .archivePage(let right1, let right2, let right3, let right4)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4
-        case (.ownerGone(let left1, let left2, let left3), .ownerGone(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
-        case (.ownerBack(let left1, let left2), .ownerBack(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.assigneeGone(let left1, let left2, let left3), .assigneeGone(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
+        case (.assigneeBack(let left1, let left2), .assigneeBack(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.offer(let left1, let left2, let left3, let left4, let left5), .offer(let right1, let right2, let right3, let right4, let right5)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4 && left5 == right5
         case (.endReservations(let left1, let left2), .endReservations(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.closeQueue(let left1, let left2), .closeQueue(let right1, let right2)): return left1 == right1 && left2 == right2
@@ -496,7 +496,7 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         case (.retryDeliveries(let left1, let left2), .retryDeliveries(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.setService(let left1, let left2), .setService(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.allowAutomatic(let left1, let left2, let left3), .allowAutomatic(let right1, let right2, let right3)): return left1.hasSameBytes(as: right1) && left2 == right2 && left3.hasSameBytes(as: right3)
-        case (.refuseMail(let left1, let left2), .refuseMail(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
+        case (.rejectEmail(let left1, let left2), .rejectEmail(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
         case (.raiseVersion(let left18), .raiseVersion(let right18)): return left18 == right18
         case (.putChunk(let left1, let left2, let left3, let left4), .putChunk(let right1, let right2, let right3, let right4)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4
         case (.repairFile(let left1, let left2), .repairFile(let right1, let right2)): return left1 == right1 && left2 == right2
@@ -520,7 +520,7 @@ package struct Upload: Hashable, Sendable, ProtoMessage {
     package var holder: [UInt8]
     package var isCustomers: Bool
     /// The size that the whole file counts as.
-    package var byteCount: UInt64
+    package var size: UInt64
     /// The limit for all unattached uploads in the shard. Customers and staff are counted separately.
     package var shardBytesMax: UInt64
     /// The limit for one customer's unattached uploads to one case.
@@ -532,7 +532,7 @@ package struct Upload: Hashable, Sendable, ProtoMessage {
         caseID: CaseID? = nil,
         holder: [UInt8] = [],
         isCustomers: Bool = false,
-        byteCount: UInt64 = 0,
+        size: UInt64 = 0,
         shardBytesMax: UInt64 = 0,
         unattachedBytesMax: UInt64 = 0,
         caseBytesMax: UInt64 = 0
@@ -540,7 +540,7 @@ package struct Upload: Hashable, Sendable, ProtoMessage {
         self.caseID = caseID
         self.holder = holder
         self.isCustomers = isCustomers
-        self.byteCount = byteCount
+        self.size = size
         self.shardBytesMax = shardBytesMax
         self.unattachedBytesMax = unattachedBytesMax
         self.caseBytesMax = caseBytesMax
@@ -550,7 +550,7 @@ package struct Upload: Hashable, Sendable, ProtoMessage {
         writer.plain(7, self.caseBytesMax)
         writer.plain(6, self.unattachedBytesMax)
         writer.plain(5, self.shardBytesMax)
-        writer.plain(4, self.byteCount)
+        writer.plain(4, self.size)
         writer.plain(3, self.isCustomers)
         writer.plain(2, self.holder)
         writer.optional(1, self.caseID)
@@ -560,7 +560,7 @@ package struct Upload: Hashable, Sendable, ProtoMessage {
         self.caseID = try reader.optional(1)
         self.holder = try reader.plain(2)
         self.isCustomers = try reader.plain(3)
-        self.byteCount = try reader.plain(4)
+        self.size = try reader.plain(4)
         self.shardBytesMax = try reader.plain(5)
         self.unattachedBytesMax = try reader.plain(6)
         self.caseBytesMax = try reader.plain(7)
@@ -569,7 +569,7 @@ package struct Upload: Hashable, Sendable, ProtoMessage {
 
 /// The full key under which a command's result is stored for retries.
 package struct IdempotencyScope: Hashable, Sendable, ProtoMessage {
-    package var principal: PrincipalID
+    package var user: UserID
     /// The full RPC name, for example `/casecluster.v1.Cases/Create`.
     package var method: String
     /// At most `CaseLimits.keyBytesMax` bytes.
@@ -578,12 +578,12 @@ package struct IdempotencyScope: Hashable, Sendable, ProtoMessage {
     package var requestHash: SHA256Digest
 
     package init(
-        principal: PrincipalID,
+        user: UserID,
         method: String = "",
         key: String = "",
         requestHash: SHA256Digest
     ) {
-        self.principal = principal
+        self.user = user
         self.method = method
         self.key = key
         self.requestHash = requestHash
@@ -593,18 +593,18 @@ package struct IdempotencyScope: Hashable, Sendable, ProtoMessage {
         writer.plain(4, self.requestHash)
         writer.plain(3, self.key)
         writer.plain(2, self.method)
-        writer.plain(1, self.principal)
+        writer.plain(1, self.user)
     }
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.principal = try reader.plain(1)
+        self.user = try reader.plain(1)
         self.method = try reader.plain(2)
         self.key = try reader.plain(3)
         self.requestHash = try reader.plain(4)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
-        guard left.principal == right.principal else { return false }
+        guard left.user == right.user else { return false }
         guard left.method.hasSameBytes(as: right.method) else { return false }
         guard left.key.hasSameBytes(as: right.key) else { return false }
         guard left.requestHash == right.requestHash else { return false }
@@ -678,7 +678,7 @@ package struct DeliveryResult: Hashable, Sendable, ProtoMessage {
     package var caseID: CaseID
     /// The number of the history entry that was mailed.
     package var entry: UInt64
-    /// 0 for the customer's mail, otherwise the position of a CC address. See `SentMail.copy`.
+    /// 0 for the customer's mail, otherwise the position of a CC address. See `OutboundMessageID.copy`.
     package var copy: UInt32
     /// The attempt number.
     package var attempt: UInt32
@@ -740,7 +740,7 @@ package struct DeliveryResult: Hashable, Sendable, ProtoMessage {
 
 /// A mail that created no case, recorded for the mail administrator. The record may name a mail
 /// system, but must never name a person, because it is not deleted when a person's data is erased.
-package struct RefusedMailRecord: Hashable, Sendable, ProtoMessage {
+package struct RejectedEmailRecord: Hashable, Sendable, ProtoMessage {
     /// The sender's address. May be empty.
     package var from: String
     /// The reason for refusing the mail.

@@ -13,10 +13,10 @@ import Primitives
 /// 4. A command from staff or the system is based on the current version (`staleVersion`). This
 ///    comes before any refusal that a newer version could explain.
 /// 5. The table has a row for the status, action and role (`wrongStatus`).
-/// 6. The actor has the relationship to the case that the row requires (`notOwner`, `draftsOnly`).
+/// 6. The actor has the relationship to the case that the row requires (`notAssignee`, `draftsOnly`).
 /// 7. Sizes and contents are valid (`tooLong`, `missing`, `invalid`), and the row's guards pass in
 ///    order.
-/// 8. A reply can reach the customer (`noWay`), and the new owner is still in the directory
+/// 8. A reply can reach the customer (`noWay`), and the new assignee is still in the directory
 ///    (`unsuitableAgent`).
 package enum CaseMachine {
     /// Decides which events the command's action produces, or why it is refused. Only `step` also
@@ -33,7 +33,7 @@ package enum CaseMachine {
         _ record: CaseRecord?,
         _ command: CaseCommand,
         at: Timestamp,
-        facts: ShardFacts = ShardFacts(),
+        facts: ShardContext = ShardContext(),
         newID: CaseID? = nil
     ) -> Result<[CaseEvent], CaseRefusal> {
         if command.mail == nil, record?.isSample == true {
@@ -73,7 +73,7 @@ package enum CaseMachine {
             for rule in row.guards { try context.check(rule) }
             var events = try context.sent(command.recordingAssistance(in: context.events(of: row)))
             events = context.verifying(events)
-            if command.action.name == .comment { events += context.triggerEvents(after: events) }
+            if command.action.name == .reply { events += context.triggerEvents(after: events) }
             if record.awaitsSendTime { events += context.scheduleChange(after: events) }
             assert(!events.isEmpty, "an accepted command leaves something")
             try check(events, facts)
@@ -87,10 +87,10 @@ package enum CaseMachine {
     /// Refuses to assign a case to an agent who was removed from the directory. A removed agent's
     /// cases return to their queues only once, at the removal, so a case assigned later would be
     /// stuck.
-    private static func check(_ events: [CaseEvent], _ facts: ShardFacts) throws(CaseRefusal) {
-        guard facts.candidateIsGone else { return }
-        for case .ownerChanged(_, let owner?, _) in events {
-            throw .unsuitableAgent(id: owner, reason: "removed from the directory")
+    private static func check(_ events: [CaseEvent], _ facts: ShardContext) throws(CaseRefusal) {
+        guard facts.candidateIsRemoved else { return }
+        for case .assigneeChanged(_, let assignee?, _) in events {
+            throw .unsuitableAgent(id: assignee, reason: "removed from the directory")
         }
     }
 
@@ -106,7 +106,7 @@ package enum CaseMachine {
         _ command: CaseCommand,
         id: CaseID,
         at: Timestamp,
-        facts: ShardFacts
+        facts: ShardContext
     ) throws(CaseRefusal) -> [CaseEvent] {
         let action = command.action.name
         let (actor, role) = (command.actor, command.actor.role)
@@ -118,14 +118,14 @@ package enum CaseMachine {
             assert(role == .aiAgent, "every other creator has the relationship of its role")
             throw .draftsOnly(new.queue.id)
         }
-        if role == .requester { try ContentCheck.own(new.requester.address, of: actor) }
+        if role == .requester { try ContentCheck.own(new.requester.email, of: actor) }
         var checked = try ContentCheck.newCase(new)
         checked.markFirstMessage(by: role)
         var events = new.sendsMessage ? try sending(checked, command, id, at) : [.created(checked)]
         if let mail = command.mail, !new.acknowledgement.isEmpty,
-            ContactURI.mail(new.requester.address) != nil
+            ContactURI.mail(new.requester.email) != nil
         {
-            let sent = mail.interaction(to: new.requester.address, of: id, entry: 2, at: at)
+            let sent = mail.interaction(to: new.requester.email, of: id, entry: 2, at: at)
             var text = CaseMessage(text: new.acknowledgement, interaction: sent)
             if new.offersArticles { text.articles = new.offer }
             events.append(.commentAdded(text, byThirdParty: false))
@@ -140,10 +140,10 @@ package enum CaseMachine {
             return events + reported + new.spamEvents
         }
         guard row.effects.contains(.takes), case .status(let status) = row.to else {
-            let assignment = facts.candidateIsGone ? [] : new.formerOwnerEvents(at: at)
+            let assignment = facts.candidateIsRemoved ? [] : new.formerAssigneeEvents(at: at)
             return events + assignment + new.assistantEvents + new.spamEvents
         }
-        events.append(.ownerChanged(from: nil, to: command.actor.id, role: role))
+        events.append(.assigneeChanged(from: nil, to: command.actor.id, role: role))
         // An email that starts a case waits for the customer, as any reply does.
         let pends =
             new.sendsMessage && command.setsPending
@@ -166,9 +166,9 @@ package enum CaseMachine {
             throw .invalid(field: "send", reason: "is for agents and supervisors")
         }
         let record = CaseRecord.beginning(new, id: id, at: at)
-        let hasPage = !record.requester.principal.isNameOnly
+        let hasPage = !record.requester.identity.isNameOnly
         guard record.reachesCustomer, hasPage || record.mailAddress != nil else {
-            throw .noWay(action: .comment)
+            throw .unreachable(action: .reply)
         }
         var (new, message) = (new, new.firstMessage)
         (new.firstMessage, new.sendsMessage) = (CaseMessage(text: ""), false)
@@ -213,7 +213,7 @@ package enum CaseMachine {
         return rows[Int(action.rawValue)].contains { !$0.by.isDisjoint(with: possible) }
     }
 
-    private static let answers: Set<ActionName> = [.comment, .requestInfo, .scheduleReply]
+    private static let answers: Set<ActionName> = [.reply, .requestInfo, .sendLater]
 
     /// The rows that lead from each status, by its raw value, in the order of their actions.
     private static let rowsByStatus: [[Transition]] = (0...CaseStatus.allCases.count).map {
@@ -227,7 +227,7 @@ package enum CaseMachine {
     private static func isOpen(_ row: Transition, _ actor: Actor, _ record: CaseRecord) -> Bool {
         // Clients would offer to edit the whole case.
         if row.guards.contains(.externalIDOnly) { return false }
-        if row.guards.contains(.ownerIsAbsent), record.owner == actor.id { return false }
+        if row.guards.contains(.assigneeIsAbsent), record.assignee == actor.id { return false }
         let rules = row.guards.filter {
             [
                 .ownIfAccepted, .notForSupervisors, .hasOpenAlert, .once, .notErased, .unread,
@@ -240,7 +240,7 @@ package enum CaseMachine {
             record: record,
             command: command,
             at: record.updatedAt,
-            facts: ShardFacts()
+            facts: ShardContext()
         )
         do {
             for rule in rules { try context.check(rule) }
@@ -281,7 +281,7 @@ package enum CaseMachine {
         }
         // The lines of a chat cross all the time, so none makes the agent's next one stale. The
         // built-in AI agent relies on the version to answer only once.
-        let isChatLine = action == .comment && record.isLiveChat && actor.id != .assistant
+        let isChatLine = action == .reply && record.isLiveChat && actor.id != .assistant
         if actor.role.speaksForCompany || actor.role == .system, !isChatLine,
             let expected = context.command.expectedVersion,
             !(record.changeVersion...record.version).contains(expected)
@@ -303,7 +303,7 @@ package enum CaseMachine {
             }
             let isForSenders = rows.contains { isForStatus($0) && $0.by.contains(.aiSender) }
             guard actor.role == .aiAgent, isForSenders, !actor.sendsIn.contains(record.queue) else {
-                throw .notOwner(action: action)
+                throw .notAssignee(action: action)
             }
             throw .draftsOnly(record.queue)
         }

@@ -23,8 +23,8 @@ package final class CaseStep: Equatable, Sendable {
             id: record.id,
             version: record.version,
             status: record.status,
-            owner: record.owner,
-            at: audit.at,
+            assignee: record.assignee,
+            createdAt: audit.at,
             notMentioned: audit.action == .note ? events.names(Interaction.notMentioned) : [],
             number: record.number
         )
@@ -44,7 +44,7 @@ package final class CaseStep: Equatable, Sendable {
         self.events = events
         raws = sorted.raws
         var names = CustomerNames(
-            requester: record.requester.principal,
+            requester: record.requester.identity,
             actor: command.actor.role == .requester ? actor.id : nil
         )
         row.salt = actor.encodedBytes
@@ -69,8 +69,8 @@ package final class CaseStep: Equatable, Sendable {
         audit.via = command.actor.via
         var timers = record.timers
         if let before {
-            if before.requester.principal != names.requester {
-                names.former = before.requester.principal
+            if before.requester.identity != names.requester {
+                names.former = before.requester.identity
             }
             let outline = CaseOutline(before)
             if outline != audit.after || names.former != nil { audit.before = outline }
@@ -107,7 +107,7 @@ extension CaseMachine {
         _ record: CaseRecord?,
         _ command: CaseCommand,
         at: Timestamp,
-        facts: ShardFacts = ShardFacts(),
+        facts: ShardContext = ShardContext(),
         newID: CaseID? = nil
     ) -> Result<CaseStep, CaseRefusal> {
         assert(at >= record?.updatedAt ?? at, "a shard's time never falls")
@@ -128,7 +128,7 @@ extension CaseMachine {
         to before: CaseRecord?,
         at: Timestamp,
         newID: CaseID?,
-        _ facts: ShardFacts
+        _ facts: ShardContext
     ) -> CaseStep {
         guard let start = before ?? beginning(events, id: newID, facts.newNumber, at: at) else {
             preconditionFailure("decide creates only from nothing, with an id")
@@ -156,7 +156,7 @@ extension CaseRecord {
         _ events: [CaseEvent],
         of command: CaseCommand,
         at: Timestamp,
-        _ facts: ShardFacts
+        _ facts: ShardContext
     ) -> CaseRecord {
         let (action, actor) = (command.action.name, command.actor)
         var next = applying(events, by: actor, action: action, at: at, service: facts.service)

@@ -1,6 +1,6 @@
 import Primitives
 
-// Converts a transition to events, in a fixed order: messages, owner change, queue change, status
+// Converts a transition to events, in a fixed order: messages, assignee change, queue change, status
 // change, and the new status's data. That data comes last because `CaseRecord.applying` clears the
 // old status's data at the status change.
 
@@ -14,14 +14,14 @@ extension CommandContext {
         }
         guard row.to != .same else {
             return claims(row.effects) || command.action.name == .reassign
-                ? said + ownerChange(row.effects, entering: record.status) : said
+                ? said + assigneeChange(row.effects, entering: record.status) : said
         }
         let status = destination(row.to)
         var events = said
-        if command.action.name == .decline, let owner = record.owner {
-            events.append(.declined(by: owner))
+        if command.action.name == .decline, let assignee = record.assignee {
+            events.append(.declined(by: assignee))
         }
-        events += ownerChange(row.effects, entering: status)
+        events += assigneeChange(row.effects, entering: status)
         if let queue = try newQueue(entering: status) {
             events.append(.queueChanged(from: record.queue, to: queue))
         }
@@ -43,7 +43,7 @@ extension CommandContext {
         case .same: record.status
         case .status(let status): status
         case .origin: record.assignedFrom ?? .new
-        case .work: facts.ownerIsGone || record.owner == nil ? .new : .open
+        case .work: facts.assigneeIsRemoved || record.assignee == nil ? .new : .open
         case .asBefore: asBefore
         case .asBeforeMove: asBeforeMove
         }
@@ -51,7 +51,7 @@ extension CommandContext {
 
     private var asBeforeMove: CaseStatus {
         let status = record.moved?.status ?? .new
-        return facts.ownerIsGone && status.hasOwner ? .new : status
+        return facts.assigneeIsRemoved && status.hasAssignee ? .new : status
     }
 
     /// The status that a deleted case gets when it is restored: normally its status before the
@@ -64,15 +64,15 @@ extension CommandContext {
         {
             status = .open
         }
-        return facts.ownerIsGone && status.hasOwner && status.isLive ? .new : status
+        return facts.assigneeIsRemoved && status.hasAssignee && status.isLive ? .new : status
     }
 
     /// The reason recorded with the status change. Empty for actions that record their reason in a
     /// separate event.
     private var reasonOfMove: String {
         switch command.action {
-        case .park, .waitForExternal, .escalate, .erase, .rejectSolution: ""
-        case .noAnswer: record.ownerRole == .aiAgent ? "" : "No answer came."
+        case .park, .waitOnThirdParty, .escalate, .erase, .rejectSolution: ""
+        case .noReply: record.assigneeRole == .aiAgent ? "" : "No answer came."
         default: command.action.reason
         }
     }
@@ -85,12 +85,12 @@ extension CommandContext {
             .commentAdded(CaseMessage(text: text), byThirdParty: false)
         }
         switch command.action {
-        case .comment(let message), .automaticReply(let message):
+        case .reply(let message), .automaticReply(let message):
             let thirdParty = effects.contains(.thirdParty)
             return inside
                 ? [.noteAdded(text: message.text, interaction: message.interaction)]
                 : [.commentAdded(message, byThirdParty: thirdParty)] + titleFromLine
-        case .proposeSolution(let text, let message):
+        case .resolve(let text, let message):
             return (text.isBlank ? [] : [note(text)]) + (message.isBlank ? [] : [comment(message)])
         case .requestInfo(let text):
             return [comment(text)]
@@ -128,8 +128,8 @@ extension CommandContext {
             return [.interactionAttached(interaction, text: text)]
         case .reportCall:
             return try callEvents()
-        case .submitSurvey(let survey):
-            return [.surveySubmitted(survey)]
+        case .rate(let survey):
+            return [.rated(survey)]
         case .delivered(let report), .deliveryFailed(let report):
             return [.deliveryEnded(report)]
         case .erase(let reason):
@@ -138,12 +138,12 @@ extension CommandContext {
             return [.redacted(facts.redaction ?? .init(entry: entry, attachment: attachment))]
         case .markRead:
             return [.fieldChanged(name: FieldName.unread, from: "yes", to: "")]
-        case .serviceLevel(let goal):
-            return [.serviceLevel(goal, isLate: record.clock(goal)?.nextStage == .late)]
-        case .callForHelp(let reason):
-            return [.calledForHelp(reason)]
-        case .helped:
-            return [.helped]
+        case .sla(let goal):
+            return [.sla(goal, isLate: record.clock(goal)?.nextStage == .late)]
+        case .supervisorAlert(let reason):
+            return [.supervisorAlerted(reason)]
+        case .dismissAlert:
+            return [.alertDismissed]
         case .forward(let address, let text, let entry):
             guard let facts = command.mail else {
                 throw .invalid(field: "to", reason: "can't be reached: the cluster sends no mail")
@@ -167,11 +167,11 @@ extension CommandContext {
             return [.linked(CaseLinkRecord(kind: .relatedTo, other: newID, entry: entry))]
         case .merge, .undoMerge, .receiveMerge, .unlinkMerge:
             return try mergeEvents(effects)
-        case .scheduleReply(let text, let sendAt, let resolves):
+        case .sendLater(let text, let sendAt, let resolves):
             return [.replyScheduled(try scheduled(text, for: sendAt, resolves: resolves))]
-        case .sendScheduledReply:
+        case .sendNow:
             return [.scheduleEnded(isSent: true)]
-        case .cancelScheduledReply(_, let discard):
+        case .cancelSend(_, let discard):
             return [discard ? .scheduleEnded(isSent: false) : .replyHeld(.cancelled)]
         case .holdReply(let reason):
             return [.replyHeld(reason)]
@@ -181,11 +181,11 @@ extension CommandContext {
             return [.fieldChanged(name: FieldName.chatEnded, from: "", to: "yes")]
         case .followQueue(let team):
             guard team != record.team else { throw .alreadyDone(action: .followQueue) }
-            return [.queueChanged(from: record.queue, to: QueueFacts(id: record.queue, team: team))]
-        case .create, .assign, .accept, .decline, .assignToMe, .takeBack, .park,
-            .waitForExternal, .resume, .reopen,
+            return [.queueChanged(from: record.queue, to: QueueRef(id: record.queue, team: team))]
+        case .create, .assign, .accept, .decline, .assignToMe, .undoTransfer, .park,
+            .waitOnThirdParty, .resume, .reopen,
             .transferToQueue, .transferToAgent, .delete, .closeByTimer, .archive,
-            .markSpam, .restore, .withdraw, .noAnswer:
+            .markSpam, .restore, .withdraw, .noReply:
             return []
         }
     }
@@ -213,11 +213,11 @@ extension CommandContext {
             events.append(.fieldChanged(name: name, from: old, to: new))
         }
         let requester = actor.role.keepsProfiles ? correctedRequester(update) : nil
-        let isExchange = requester.map { !$0.hasSameBytes(as: record.requester.principal.rawValue) }
+        let isExchange = requester.map { !$0.hasSameBytes(as: record.requester.identity.rawValue) }
         // A real customer would get no email, and would lose the case when the samples are removed.
         if record.isSample, isExchange == true {
             throw .invalid(
-                field: FieldName.requesterAddress,
+                field: FieldName.requesterEmail,
                 reason: "can't be changed on a sample"
             )
         }
@@ -225,10 +225,10 @@ extension CommandContext {
         // to the same text, says that the customer may read it.
         let hidesTitle = record.isTitleInternal || isExchange == true
         if !hidesTitle { compare(FieldName.title, record.title, update.title) }
-        compare(FieldName.requester, record.requester.principal.rawValue, requester)
+        compare(FieldName.requester, record.requester.identity.rawValue, requester)
         if hidesTitle { compare(FieldName.title, "", update.title) }
         compare(FieldName.requesterName, record.requester.name, update.requesterName)
-        compare(FieldName.requesterAddress, record.requester.address, update.requesterAddress)
+        compare(FieldName.requesterEmail, record.requester.email, update.requesterEmail)
         compare(FieldName.requesterPhone, record.requester.phone, update.requesterPhone)
         compare(FieldName.priority, record.priority.label, update.priority?.label)
         compare(FieldName.externalID, record.externalID, update.externalID)
@@ -250,7 +250,7 @@ extension CommandContext {
         }
     }
 
-    /// Returns the requester's new principal ID after staff edit the contact details, or nil to
+    /// Returns the requester's new user ID after staff edit the contact details, or nil to
     /// keep the current ID.
     ///
     /// If staff replace the mail address, the new address becomes the ID. If the requester had no
@@ -260,18 +260,18 @@ extension CommandContext {
     private func correctedRequester(_ update: FieldUpdate) -> String? {
         let old = record.requester
         let isRenamed = !(update.requesterName ?? old.name).hasSameBytes(as: old.name)
-        if let address = update.requesterAddress, !address.hasSameBytes(as: old.address),
-            !old.address.isEmpty || isRenamed && !record.isUnverified,
+        if let address = update.requesterEmail, !address.hasSameBytes(as: old.email),
+            !old.email.isEmpty || isRenamed && !record.isUnverified,
             let uri = ContactURI.mail(address)
         {
             return uri
         }
-        let current = record.requester.principal.rawValue
+        let current = record.requester.identity.rawValue
         // Removing the address ends that customer's access. Otherwise the next address would be
         // taken for the same person's.
-        if update.requesterAddress == "", current.hasPrefix("mailto:") {
+        if update.requesterEmail == "", current.hasPrefix("mailto:") {
             return update.requesterPhone.flatMap { ContactURI.phone($0) }
-                ?? PrincipalID.unverified(update.requesterName ?? old.name).rawValue
+                ?? UserID.unverified(update.requesterName ?? old.name).rawValue
         }
         guard current.hasPrefix("tel:") || current.hasPrefix("unverified:") else { return nil }
         return update.requesterPhone.flatMap { ContactURI.phone($0) }
@@ -281,36 +281,36 @@ extension CommandContext {
         effects.contains(.claims) && !record.isAccepted
     }
 
-    private func ownerChange(
+    private func assigneeChange(
         _ effects: Transition.Effects,
         entering status: CaseStatus
     ) -> [CaseEvent] {
-        let after: (id: PrincipalID, role: Role)?
-        if let agent = namedOwner, status.hasOwner {
+        let after: (id: UserID, role: Role)?
+        if let agent = namedAssignee, status.hasAssignee {
             after = (agent.id, agent.role)
-        } else if command.action == .takeBack {
-            guard status.hasOwner, let move = record.moved, let owner = move.owner,
-                let role = move.ownerRole
+        } else if command.action == .undoTransfer {
+            guard status.hasAssignee, let move = record.moved, let assignee = move.assignee,
+                let role = move.assigneeRole
             else { return [] }
-            after = (owner, role)
+            after = (assignee, role)
         } else if effects.contains(.takes) || claims(effects) {
             after = (actor.id, actor.role)
-        } else if status.hasOwner || !status.isLive {
-            return []  // An ended case keeps its last owner, for the statistics.
+        } else if status.hasAssignee || !status.isLive {
+            return []  // An ended case keeps its last assignee, for the statistics.
         } else {
             after = nil
         }
-        guard after?.id != record.owner else { return [] }
-        return [.ownerChanged(from: record.owner, to: after?.id, role: after?.role)]
+        guard after?.id != record.assignee else { return [] }
+        return [.assigneeChanged(from: record.assignee, to: after?.id, role: after?.role)]
     }
 
     /// The queue that the case moves to, if it moves.
-    private func newQueue(entering status: CaseStatus) throws(CaseRefusal) -> QueueFacts? {
-        let current = QueueFacts(id: record.queue, team: record.team)
+    private func newQueue(entering status: CaseStatus) throws(CaseRefusal) -> QueueRef? {
+        let current = QueueRef(id: record.queue, team: record.team)
         switch command.action {
         case .transferToQueue(let queue, _):
             return queue == current ? nil : queue
-        case .takeBack:
+        case .undoTransfer:
             guard let queue = try formerQueue(), queue != current else { return nil }
             return queue
         case .undoMerge(let defaultQueue):
@@ -324,16 +324,16 @@ extension CommandContext {
             return queue
         default:
             let startsWork = status == .open || command.action.name.skipsOpen(from: record.status)
-            return startsWork ? queueOfNewOwner : nil
+            return startsWork ? queueOfNewAssignee : nil
         }
     }
 
     /// Returns the queue that the case was moved from, with its current team. Throws if that queue
     /// has since been removed.
-    private func formerQueue() throws(CaseRefusal) -> QueueFacts? {
+    private func formerQueue() throws(CaseRefusal) -> QueueRef? {
         guard let queue = record.moved?.queue else { return nil }
         if let known = facts.service[queue.id] {
-            return QueueFacts(id: queue.id, team: known.team ?? queue.team)
+            return QueueRef(id: queue.id, team: known.team ?? queue.team)
         }
         guard facts.service[record.queue]?.team == nil else {
             throw .invalid(field: "queue", reason: "was removed")
@@ -344,15 +344,15 @@ extension CommandContext {
     /// The case's new queue and team when an agent from another team takes it. If the case was
     /// escalated to the agent's team, only its team changes. If it was addressed to several teams,
     /// it moves to the queue of the agent's team.
-    private var queueOfNewOwner: QueueFacts? {
+    private var queueOfNewAssignee: QueueRef? {
         if case .team(let team) = record.escalation?.target {
             // Check whether the person taking the case is in the team that it was escalated to. If
-            // a timer or the customer sent the command, that person's teams are unknown. An owner
+            // a timer or the customer sent the command, that person's teams are unknown. An assignee
             // with the agent role is then assumed to be in the team, because no other agents are
             // offered the case.
             let isTheirs =
-                actor.role.isStaff ? actor.teams.contains(team) : record.ownerRole == .agent
-            return isTheirs && team != record.team ? QueueFacts(id: record.queue, team: team) : nil
+                actor.role.isStaff ? actor.teams.contains(team) : record.assigneeRole == .agent
+            return isTheirs && team != record.team ? QueueRef(id: record.queue, team: team) : nil
         }
         guard actor.role == .agent, !actor.teams.contains(record.team) else { return nil }
         return record.alsoFor.first { actor.teams.contains($0.team) }
@@ -365,25 +365,25 @@ extension CommandContext {
         _ effects: Transition.Effects
     ) -> [CaseEvent] {
         // Restoring a case or undoing a move needs no events here. The record already holds the
-        // earlier dates and owner.
-        guard command.action != .restore, command.action != .takeBack else { return [] }
+        // earlier dates and assignee.
+        guard command.action != .restore, command.action != .undoTransfer else { return [] }
         var events: [CaseEvent] = []
         if effects.contains(.reopens) { events.append(.reopened) }
         switch (status, command.action) {
         case (.escalated, .escalate(let reason, let target, _)):
-            events.append(.escalated(Escalation(by: actor.id, reason: reason, target: target)))
-        case (.escalated, .noAnswer):
+            events.append(.escalated(Escalation(author: actor.id, reason: reason, target: target)))
+        case (.escalated, .noReply):
             events.append(handOver(record.timerHandOver, "The AI agent's time is up."))
         case (.escalated, .rejectSolution):
             events.append(handOver(.rejected, "The AI agent's answer did not help."))
         case (.assigned, _) where record.assignedFrom == nil || record.chat != nil:
             // Record in `from` the status to return to if the new agent declines. A case taken from
-            // another owner returns to `new`.
-            let from = record.status.hasOwner ? CaseStatus.new : record.status
+            // another assignee returns to `new`.
+            let from = record.status.hasAssignee ? CaseStatus.new : record.status
             events.append(.assignedFrom(record.assignedFrom ?? from, until: offerDeadline))
         case (.parked, .park(let reason, let until)):
             events.append(.parked(reason: reason, until: until))
-        case (.pending, .waitForExternal(let party, let reason)):
+        case (.pending, .waitOnThirdParty(let party, let reason)):
             events.append(.waiting(.external(party: party, reason: reason)))
         case (.pending, _):
             events.append(.waiting(.requester))
@@ -398,9 +398,9 @@ extension CommandContext {
     /// Escalates an AI agent's case to its own queue. Customers escalate nothing, so their
     /// rejection does it in the AI agent's name.
     private func handOver(_ cause: HandOverReason, _ reason: String) -> CaseEvent {
-        let by = actor.role == .requester ? record.owner ?? actor.id : actor.id
+        let by = actor.role == .requester ? record.assignee ?? actor.id : actor.id
         return .escalated(
-            Escalation(by: by, reason: reason, target: .queue(record.queue), cause: cause)
+            Escalation(author: by, reason: reason, target: .queue(record.queue), cause: cause)
         )
     }
 }

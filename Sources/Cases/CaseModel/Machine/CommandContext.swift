@@ -5,7 +5,7 @@ struct CommandContext {
     let record: CaseRecord
     let command: CaseCommand
     let at: Timestamp
-    let facts: ShardFacts
+    let facts: ShardContext
     /// The ID for a case that the command creates.
     var newID: CaseID?
 
@@ -32,9 +32,9 @@ struct CommandContext {
         case .callChangesQueue: callChangesQueue
         case .answeredItsCall: hasAnsweredItsCall
         case .sourceAwaitsReply: sourceAwaitsReply
-        case .aiAgentOwns: record.ownerRole == .aiAgent
+        case .aiAgentOwns: record.assigneeRole == .aiAgent
         case .aiAgentSaidNothing:
-            record.ownerRole == .aiAgent && record.assistant?.hasSpoken == false
+            record.assigneeRole == .aiAgent && record.assistant?.hasSpoken == false
         case .aiAgentAnswered: record.hasAIAnswer
         }
     }
@@ -47,7 +47,7 @@ struct CommandContext {
             guard !command.action.isFromCustomer || actor.role == .requester else {
                 throw .invalid(field: "from_customer", reason: "is for integrations")
             }
-            guard case .comment(let message) = command.action, message.interaction == nil else {
+            guard case .reply(let message) = command.action, message.interaction == nil else {
                 return
             }
             guard !message.text.isBlank else { throw .missing(field: TextField.text.rawValue) }
@@ -60,11 +60,11 @@ struct CommandContext {
         case .hasCapacity:
             guard case .full(let maximum) = command.assignment?.capacity else { return }
             throw .overLimit(agent: command.candidate, maximum: maximum)
-        case .ownerIsAbsent:
-            try checkOwner()
+        case .assigneeIsAbsent:
+            try checkAssignee()
         case .ownIfAccepted:
-            guard record.isAccepted, record.owner != actor.id else { return }
-            guard actor.role == .supervisor else { throw .notOwner(action: command.action.name) }
+            guard record.isAccepted, record.assignee != actor.id else { return }
+            guard actor.role == .supervisor else { throw .notAssignee(action: command.action.name) }
         case .notForSupervisors:
             guard !record.isForSupervisors || actor.role == .supervisor else {
                 throw .needsSupervisor
@@ -82,9 +82,9 @@ struct CommandContext {
             guard update.externalID == nil else {
                 throw .invalid(field: FieldName.externalID, reason: "only staff set it")
             }
-            let isAsBefore = update.requesterAddress?.hasSameBytes(as: record.requester.address)
+            let isAsBefore = update.requesterEmail?.hasSameBytes(as: record.requester.email)
             guard isAsBefore != true else { return }
-            try ContentCheck.own(update.requesterAddress, of: actor)
+            try ContentCheck.own(update.requesterEmail, of: actor)
         case .addressAndNameOnly:
             try checkVisitorsUpdate()
         case .sameGuest:
@@ -93,7 +93,7 @@ struct CommandContext {
             guard case .update(let update) = command.action, actor.role == .aiAgent else { return }
             for (field, value) in [
                 (FieldName.requesterName, update.requesterName),
-                (FieldName.requesterAddress, update.requesterAddress),
+                (FieldName.requesterEmail, update.requesterEmail),
                 (FieldName.requesterPhone, update.requesterPhone),
             ] where value != nil {
                 throw .invalid(field: field, reason: "an AI agent can't change it")
@@ -103,17 +103,17 @@ struct CommandContext {
         case .linkFromFollowUp, .linkByStaff:
             try checkLink(byFollowUp: rule == .linkFromFollowUp)
         case .once:
-            guard record.survey != nil, !record.isSurveyOutdated else { return }
+            guard record.satisfactionRating != nil, !record.isRatingOutdated else { return }
             throw .alreadyDone(action: command.action.name)
         case .unread:
             guard record.isUnread else { throw .alreadyDone(action: command.action.name) }
         case .notAlertedYet:
-            guard case .callForHelp(let reason) = command.action else { return }
+            guard case .supervisorAlert(let reason) = command.action else { return }
             guard !record.alerts.contains(where: { $0.reason == reason }) else {
-                throw .alreadyDone(action: .callForHelp)
+                throw .alreadyDone(action: .supervisorAlert)
             }
         case .hasOpenAlert:
-            guard record.needsHelpSince != nil else { throw .alreadyDone(action: .helped) }
+            guard record.alertedSince != nil else { throw .alreadyDone(action: .dismissAlert) }
         case .notErased:
             guard !record.isErased else { throw .alreadyDone(action: .erase) }
         case .undoesSpam:
@@ -131,7 +131,7 @@ struct CommandContext {
         case .replyWaits, .hasScheduledReply:
             try checkSchedule(mustWait: rule == .replyWaits)
         case .notOwn:
-            guard record.owner == actor.id else { return }
+            guard record.assignee == actor.id else { return }
             throw .invalid(field: "case_id", reason: "is your own case: a colleague must review it")
         case .notMerged:
             guard let merge = record.merge, merge.at == record.closedAt else { return }
@@ -163,7 +163,7 @@ struct CommandContext {
     /// An escalated case may be offered only to a supervisor or a member of the escalation's
     /// target.
     private func checkOffer(
-        to agent: AgentFacts,
+        to agent: AgentInfo,
         of target: EscalationTarget
     ) throws(CaseRefusal) {
         if agent.role == .supervisor { return }
@@ -180,18 +180,19 @@ struct CommandContext {
         }
     }
 
-    /// Allows a colleague to take over an accepted case only if its owner is absent.
-    private func checkOwner() throws(CaseRefusal) {
+    /// Allows a colleague to take over an accepted case only if its assignee is absent.
+    private func checkAssignee() throws(CaseRefusal) {
         guard record.isAccepted else { return }
-        guard let owner = command.assignment?.owner, owner.id == record.owner, owner.id != actor.id
+        guard let assignee = command.assignment?.assignee, assignee.id == record.assignee,
+            assignee.id != actor.id
         else { throw .wrongStatus(action: command.action.name, status: record.status) }
-        guard !owner.isThere else { throw .ownerAtWork(owner.id) }
+        guard !assignee.isThere else { throw .assigneeActive(assignee.id) }
     }
 
     private func checkTime(_ rule: Transition.Guard) throws(CaseRefusal) {
         switch (rule, command.action) {
         case (.dueAtSweep, .closeByTimer(let asOf)):
-            try demand(record.dueAt, by: asOf)
+            try demand(record.nextTimerAt, by: asOf)
             // The timer command says that the time is `asOf`. Refuse it if the shard's own clock
             // has not reached that time.
             try demand(asOf, by: at)
@@ -201,16 +202,16 @@ struct CommandContext {
             }
             try demand(boundary, by: at)
         case (_, .emailReplies): try demand(record.chat?.emailAt, by: at)
-        case (_, .sendScheduledReply), (_, .holdReply): try demand(record.replyDueAt, by: at)
+        case (_, .sendNow), (_, .holdReply): try demand(record.replyDueAt, by: at)
         case (_, .remind): try demand(record.noReply?.remindAt, by: at)
-        case (_, .noAnswer):
-            let times = [record.noReply == nil ? nil : record.dueAt, record.assistant?.dueAt]
+        case (_, .noReply):
+            let times = [record.noReply == nil ? nil : record.nextTimerAt, record.assistant?.dueAt]
             try demand(times.compactMap(\.self).min(), by: at)
-        case (_, .resume): try demand(record.noReply == nil ? record.dueAt : nil, by: at)
-        case (_, .serviceLevel(let goal)):
+        case (_, .resume): try demand(record.noReply == nil ? record.nextTimerAt : nil, by: at)
+        case (_, .sla(let goal)):
             try demand(record.clock(goal)?.nextAt, by: at)
         default:
-            try demand(record.dueAt, by: at)
+            try demand(record.nextTimerAt, by: at)
         }
     }
 
@@ -248,12 +249,12 @@ struct CommandContext {
 }
 
 extension CaseCommand {
-    /// The new owner if the command changes ownership: the agent that it names, or otherwise the
+    /// The new assignee if the command changes ownership: the agent that it names, or otherwise the
     /// actor.
-    package var candidate: PrincipalID { action.agent?.id ?? changes?.assignee?.id ?? actor.id }
+    package var candidate: UserID { action.agent?.id ?? changes?.assignee?.id ?? actor.id }
 
-    /// Whether the coordinator must first reserve capacity, so that the new owner stays within
-    /// their case limit. False when a case returns to its former owner or a supervisor reassigns
+    /// Whether the coordinator must first reserve capacity, so that the new assignee stays within
+    /// their case limit. False when a case returns to its former assignee or a supervisor reassigns
     /// it, because those actions may exceed the limit.
     package var needsCapacity: Bool {
         switch action {
@@ -265,13 +266,13 @@ extension CaseCommand {
 
 extension CaseAction {
     /// The agent that the action assigns the case to, if any.
-    var agent: AgentFacts? {
+    var agent: AgentInfo? {
         switch self {
         case .assign(let agent, _), .transferToAgent(let agent, _), .reassign(let agent, _): agent
         case .reportCall(let report):
             report.event == .answer || report.isOutbound ? report.agent : nil
         case .create(let new):
-            new.call.flatMap { CaseAction.reportCall($0).agent } ?? new.formerOwner
+            new.call.flatMap { CaseAction.reportCall($0).agent } ?? new.formerAssignee
         default: nil
         }
     }

@@ -14,13 +14,13 @@ extension CaseCommand {
     fileprivate func firstAction(on record: CaseRecord) -> CaseAction {
         let isMacro = changes?.isMacro == true
         switch action {
-        case .assign(let agent, let reason) where record.owner != nil || actor.role == .agent:
+        case .assign(let agent, let reason) where record.assignee != nil || actor.role == .agent:
             let meant = actor.assigning(to: agent, reason: reason)
             return CaseMachine.isForRole(meant.name, of: actor) ? meant : action
         case .requestInfo(let text) where isMacro && record.status == .pending:
-            return .comment(CaseMessage(text: text))
-        case .proposeSolution(_, let text) where isMacro && record.status == .resolved:
-            return text.isBlank ? action : .comment(CaseMessage(text: text))
+            return .reply(CaseMessage(text: text))
+        case .resolve(_, let text) where isMacro && record.status == .resolved:
+            return text.isBlank ? action : .reply(CaseMessage(text: text))
         default: return action
         }
     }
@@ -28,7 +28,7 @@ extension CaseCommand {
 
 extension Actor {
     /// The action with which this actor gives a case to an agent, whoever has it now.
-    fileprivate func assigning(to agent: AgentFacts, reason: String = "") -> CaseAction {
+    fileprivate func assigning(to agent: AgentInfo, reason: String = "") -> CaseAction {
         role == .agent ? .transferToAgent(agent, reason: reason) : .reassign(agent, reason: reason)
     }
 }
@@ -43,12 +43,12 @@ extension CaseChanges {
         var actions: [CaseAction] = removeTags.map { .removeTag($0) }
         actions += addTags.map { CaseAction.addTag($0) }
         if let priority { actions.append(.update(FieldUpdate(priority: priority))) }
-        let target = queue ?? QueueFacts(id: record.queue, team: record.team)
-        let losesOwner = unassigns && record.owner != nil
-        guard !losesOwner || record.status.isLive else {
+        let target = queue ?? QueueRef(id: record.queue, team: record.team)
+        let losesAssignee = unassigns && record.assignee != nil
+        guard !losesAssignee || record.status.isLive else {
             throw .wrongStatus(action: .transferToQueue, status: record.status)
         }
-        if target.id != record.queue || losesOwner || isMacro && queue != nil {
+        if target.id != record.queue || losesAssignee || isMacro && queue != nil {
             actions.append(.transferToQueue(target, reason: ""))
         }
         if let assignee { actions.append(actor.assigning(to: assignee)) }
@@ -59,7 +59,7 @@ extension CaseChanges {
 /// The parts of a compound command that have been accepted so far.
 private struct CompoundStep {
     let at: Timestamp
-    let facts: ShardFacts
+    let facts: ShardContext
     /// The case after these parts. Its version is still the one before the command.
     var record: CaseRecord
     var events: [CaseEvent] = []
@@ -85,7 +85,7 @@ private struct CompoundStep {
 extension CaseMachine {
     /// The actions that can have `CaseCommand.changes`. None needs more than the case's record.
     private static let leading: [ActionName] = [
-        .update, .assign, .comment, .requestInfo, .proposeSolution,
+        .update, .assign, .reply, .requestInfo, .resolve,
     ]
 
     /// Decides all parts of a command, and makes them one version with one audit entry.
@@ -94,7 +94,7 @@ extension CaseMachine {
         _ before: CaseRecord,
         _ command: CaseCommand,
         at: Timestamp,
-        facts: ShardFacts
+        facts: ShardContext
     ) throws(CaseRefusal) -> CaseStep {
         guard leading.contains(command.action.name) else {
             throw .invalid(field: "changes", reason: "do not go with this action")
@@ -106,7 +106,7 @@ extension CaseMachine {
         if step.events.isEmpty { first.action = .update(FieldUpdate()) }
         // Attachments and recipients belong to the first part's text.
         var part = command
-        (part.files, part.copies) = ([], CopyChoice())
+        (part.attachments, part.copies) = ([], CopyChoice())
         if let changes = command.changes {
             for action in try changes.actions(on: step.record, by: command.actor) {
                 part.action = action

@@ -16,7 +16,7 @@ enum ContentCheck {
         }
         if let use = command.articles { try articles(use) }
         let copies = command.copies
-        let lists = [("copy_to", copies.added), ("without", copies.removed), ("bcc", copies.blind)]
+        let lists = [("cc", copies.added), ("without", copies.removed), ("bcc", copies.blind)]
         for (field, addresses) in lists {
             if let bad = addresses.firstIndex(where: { ContactURI.mail($0) == nil }) {
                 throw .invalid(field: "\(field)[\(bad)]", reason: "is not an email address")
@@ -28,9 +28,9 @@ enum ContentCheck {
     /// to it.
     static func own(_ address: String?, of actor: Actor) throws(CaseRefusal) {
         guard let address, !address.isEmpty else { return }
-        guard let uri = ContactURI.mail(address), actor.answers(to: PrincipalID(uri)) else {
+        guard let uri = ContactURI.mail(address), actor.answers(to: UserID(uri)) else {
             throw .invalid(
-                field: FieldName.requesterAddress,
+                field: FieldName.requesterEmail,
                 reason:
                     "is not proved to be yours: ask the centre to add it to what it knows of you"
             )
@@ -48,7 +48,7 @@ enum ContentCheck {
             try size(text, field.rawValue, limit)
         }
         switch action {
-        case .comment(let message), .automaticReply(let message):
+        case .reply(let message), .automaticReply(let message):
             try envelope(message)
         case .attachInteraction(let interaction, _):
             try contact(interaction)
@@ -65,7 +65,7 @@ enum ContentCheck {
         case .signIn(let subject, let fullName, let address):
             try name(subject, "subject")
             try size(fullName, FieldName.requesterName, CaseLimits.nameBytesMax)
-            try size(address, FieldName.requesterAddress, CaseLimits.nameBytesMax)
+            try size(address, FieldName.requesterEmail, CaseLimits.nameBytesMax)
         case .addTag(let tag):
             try name(tag, "tag")
             try count(record.tags.count + 1, "tags", CaseLimits.tagsMax)
@@ -97,10 +97,10 @@ enum ContentCheck {
         case .redact(let entry, _, let words):
             guard entry > 0 || words != nil else { throw .missing(field: "entry") }
         case .review(let review):
-            guard (1...5).contains(review.mark) else {
+            guard (1...5).contains(review.rating) else {
                 throw .invalid(field: "mark", reason: "not 1 to 5")
             }
-        case .submitSurvey(let survey):
+        case .rate(let survey):
             guard (1...5).contains(survey.rating) else {
                 throw .invalid(field: "rating", reason: "not 1 to 5")
             }
@@ -142,7 +142,7 @@ enum ContentCheck {
         // history entry.
         checked.acknowledgement = ""
         checked.call = nil
-        checked.formerOwner = nil
+        checked.formerAssignee = nil
         checked.triggerRun = nil
         checked.title = new.shownTitle
         checked.tags = new.tags.sortedByBytes().withoutNeighbours { $0.hasSameBytes(as: $1) }
@@ -155,9 +155,9 @@ enum ContentCheck {
     }
 
     private static func requester(_ requester: Requester) throws(CaseRefusal) {
-        try name(requester.principal.rawValue, "requester.principal")
+        try name(requester.identity.rawValue, "requester.user")
         try size(requester.name, FieldName.requesterName, CaseLimits.nameBytesMax)
-        try size(requester.address, FieldName.requesterAddress, CaseLimits.nameBytesMax)
+        try size(requester.email, FieldName.requesterEmail, CaseLimits.nameBytesMax)
         try size(requester.phone, FieldName.requesterPhone, CaseLimits.nameBytesMax)
     }
 
@@ -192,7 +192,7 @@ enum ContentCheck {
             guard !title.isBlank else { throw .missing(field: FieldName.title) }
         }
         try size(update.requesterName ?? "", FieldName.requesterName, CaseLimits.nameBytesMax)
-        try size(update.requesterAddress ?? "", FieldName.requesterAddress, CaseLimits.nameBytesMax)
+        try size(update.requesterEmail ?? "", FieldName.requesterEmail, CaseLimits.nameBytesMax)
         try size(update.requesterPhone ?? "", FieldName.requesterPhone, CaseLimits.nameBytesMax)
         try size(update.externalID ?? "", FieldName.externalID, CaseLimits.nameBytesMax)
         try pairs(update.fields, "fields")
@@ -230,12 +230,12 @@ enum ContentCheck {
         try count(attachments.count, "interaction.attachments", CaseLimits.attachmentsMax)
         for attachment in attachments {
             try size(attachment.fileName, "attachment.fileName", CaseLimits.titleBytesMax)
-            try size(attachment.mediaType, "attachment.mediaType", CaseLimits.nameBytesMax)
+            try size(attachment.contentType, "attachment.mediaType", CaseLimits.nameBytesMax)
         }
         try count(interaction.raw.count, "interaction.raw", CaseLimits.rawBytesMax)
     }
 
-    private static func queue(_ queue: QueueFacts) throws(CaseRefusal) {
+    private static func queue(_ queue: QueueRef) throws(CaseRefusal) {
         try name(queue.id.rawValue, "queue")
         try name(queue.team.rawValue, "team")
     }

@@ -48,18 +48,18 @@ extension CommandContext {
 
     /// An agent who was only offered the chat loses it. The built-in AI agent keeps it, and
     /// escalates it if the new queue is not for it.
-    private func move(to queue: QueueFacts, isSpam: Bool) -> [CaseEvent] {
+    private func move(to queue: QueueRef, isSpam: Bool) -> [CaseEvent] {
         let changesQueue = queue.id != record.queue
         guard changesQueue || isSpam else { return [] }
         var (events, status): ([CaseEvent], CaseStatus) = ([], record.status)
-        if let owner = record.owner, isSpam || owner != .assistant || status != .open {
-            events.append(.ownerChanged(from: owner, to: nil, role: nil))
+        if let assignee = record.assignee, isSpam || assignee != .assistant || status != .open {
+            events.append(.assigneeChanged(from: assignee, to: nil, role: nil))
             status = record.assignedFrom ?? .new
         }
         if changesQueue { events.append(.queueChanged(from: record.queue, to: queue)) }
         if status != record.status {
             events.append(
-                .statusChanged(from: record.status, to: status, action: .comment, reason: "")
+                .statusChanged(from: record.status, to: status, action: .reply, reason: "")
             )
         }
         if isSpam {

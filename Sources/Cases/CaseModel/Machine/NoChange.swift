@@ -19,21 +19,22 @@ extension CommandContext {
         case .link(let link):
             return record.links.contains { $0.kind == link.kind && $0.other == link.other }
         case .markSender(let sender):
-            return ContactURI.mail(sender.address) != nil
-                && record.kind(ofSender: sender.address) == sender.kind
+            return ContactURI.mail(sender.email) != nil
+                && record.kind(ofSender: sender.email) == sender.kind
         case .assign(let agent, _), .reassign(let agent, _), .transferToAgent(let agent, _):
-            return agent.id == record.owner
+            return agent.id == record.assignee
         case .assignToMe:
-            return actor.role.isPerson && record.owner == actor.id && record.status != .assigned
+            return actor.role.isPerson && record.assignee == actor.id && record.status != .assigned
         // In any other status, a transfer to the case's own queue makes it new there.
         case .transferToQueue(let queue, _):
             return queue.id == record.queue && (record.status == .new || !record.status.isLive)
-        case .proposeSolution(let note, let message):
+        case .resolve(let note, let message):
             return record.status == .resolved && note.isBlank && message.isBlank
-        case .submitSurvey(let survey):
-            return !record.status.isLive && !record.isSurveyOutdated && record.survey == survey
+        case .rate(let survey):
+            return !record.status.isLive && !record.isRatingOutdated
+                && record.satisfactionRating == survey
         case .markRead: return !record.isUnread
-        case .helped: return record.needsHelpSince == nil
+        case .dismissAlert: return record.alertedSince == nil
         default: return false
         }
     }
@@ -48,8 +49,8 @@ extension CaseRecord {
             id: id,
             version: version,
             status: status,
-            owner: owner,
-            at: at,
+            assignee: assignee,
+            createdAt: at,
             number: number,
             unchanged: true
         )

@@ -1,6 +1,6 @@
 import Primitives
 
-/// The relationships that an actor has to a case, such as owner or requester. An actor can have
+/// The relationships that an actor has to a case, such as assignee or requester. An actor can have
 /// several. The transition table uses them to decide who may perform an action.
 package struct Relationship: OptionSet, Hashable, Sendable {
     package let rawValue: UInt16
@@ -11,15 +11,15 @@ package struct Relationship: OptionSet, Hashable, Sendable {
     /// A human agent who is in the case's team or owns the case.
     package static let teamAgent = Relationship(rawValue: 1 << 1)
     /// The human agent or supervisor who owns the case.
-    package static let owner = Relationship(rawValue: 1 << 2)
+    package static let assignee = Relationship(rawValue: 1 << 2)
     /// The AI agent that owns the case.
-    package static let aiOwner = Relationship(rawValue: 1 << 3)
+    package static let aiAssignee = Relationship(rawValue: 1 << 3)
     /// Any supervisor.
     package static let supervisor = Relationship(rawValue: 1 << 4)
     /// Any AI agent of the case's queue.
     package static let aiAgent = Relationship(rawValue: 1 << 5)
     /// An AI agent that may reply without review in this queue, provided that the case has no other
-    /// owner.
+    /// assignee.
     package static let aiSender = Relationship(rawValue: 1 << 6)
     /// The system itself: timers, rules and the dispatcher.
     package static let system = Relationship(rawValue: 1 << 7)
@@ -49,9 +49,9 @@ package struct Relationship: OptionSet, Hashable, Sendable {
         switch actor.role {
         case .requester where actor.isVisitor: [.link, .visitor]
         case .requester: actor.isByLink ? .link : .requester
-        case .agent: [.teamAgent, .owner, .mover]
-        case .supervisor: [.supervisor, .owner, .mover]
-        case .aiAgent: [.aiAgent, .aiOwner, .aiSender]
+        case .agent: [.teamAgent, .assignee, .mover]
+        case .supervisor: [.supervisor, .assignee, .mover]
+        case .aiAgent: [.aiAgent, .aiAssignee, .aiSender]
         case .system: .system
         case .intake: [.intake, .awaitedParty, .correspondent]
         case .reviewer: .reviewer
@@ -75,19 +75,19 @@ package struct Relationship: OptionSet, Hashable, Sendable {
     /// content.
     static func of(_ actor: Actor, in record: CaseRecord, doing action: ActionName) -> Relationship
     {
-        let owns = record.owner == actor.id
+        let owns = record.assignee == actor.id
         let mover: Relationship = (record.spamMarker ?? record.moved?.by) == actor.id ? .mover : []
         switch actor.role {
         case .requester: return possible(for: actor)
         case .agent:
-            if owns { return record.spamMarker == nil ? [.teamAgent, .owner] : mover }
+            if owns { return record.spamMarker == nil ? [.teamAgent, .assignee] : mover }
             return isOfTeam(actor, in: record, doing: action)
                 ? mover.union(.teamAgent) : mover
-        case .supervisor: return owns ? [.supervisor, .owner] : mover.union(.supervisor)
+        case .supervisor: return owns ? [.supervisor, .assignee] : mover.union(.supervisor)
         case .aiAgent:
-            let isFree = owns || record.owner == nil && record.returnedFrom != .aiAgent
+            let isFree = owns || record.assignee == nil && record.returnedFrom != .aiAgent
             return [
-                .aiAgent, owns ? .aiOwner : [],
+                .aiAgent, owns ? .aiAssignee : [],
                 isFree && actor.sendsIn.contains(record.queue) ? .aiSender : [],
             ]
         case .system: return .system
@@ -119,11 +119,11 @@ package struct Relationship: OptionSet, Hashable, Sendable {
     static func of(_ actor: Actor, creating new: NewCase) throws(CaseRefusal) -> Relationship {
         switch actor.role {
         case .requester:
-            guard actor.answers(to: new.requester.principal) else { throw .notRequester }
+            guard actor.answers(to: new.requester.identity) else { throw .notRequester }
             return possible(for: actor)
         case .agent:
-            // An agent may create a case in another team's queue, but not as its owner.
-            guard !new.asOwner || actor.teams.contains(new.queue.team) else {
+            // An agent may create a case in another team's queue, but not as its assignee.
+            guard !new.assignToMe || actor.teams.contains(new.queue.team) else {
                 throw .wrongTeam(team: new.queue.team)
             }
             return .teamAgent
@@ -143,7 +143,7 @@ package struct Relationship: OptionSet, Hashable, Sendable {
     /// Whether the message is from the external party that the case is waiting for. Display names
     /// are ignored. False for forged mail.
     private static func isAwaited(_ action: CaseAction, in record: CaseRecord) -> Bool {
-        guard case .comment(let message) = action, message.interaction?.isForged != true,
+        guard case .reply(let message) = action, message.interaction?.isForged != true,
             case .external(let party, _) = record.pendingReason
         else { return false }
         let awaited = bareAddress(party)
@@ -174,8 +174,8 @@ extension Actor {
     /// mails.
     var isCorrespondent: Bool { role == .intake && onlyCase != nil }
 
-    /// Whether `principal` is this actor's ID, or one of their verified addresses or phone numbers.
-    func answers(to principal: PrincipalID) -> Bool {
-        !principal.rawValue.isEmpty && (id == principal || aliases.contains(principal))
+    /// Whether `user` is this actor's ID, or one of their verified addresses or phone numbers.
+    func answers(to user: UserID) -> Bool {
+        !user.rawValue.isEmpty && (id == user || aliases.contains(user))
     }
 }

@@ -6,7 +6,7 @@ package struct Transition: Hashable, Sendable {
     /// The statuses in which this transition is allowed. Empty if it creates a case.
     package let from: [CaseStatus]
     package let on: ActionName
-    /// The actor must have at least one of these relationships to the case, such as owner or
+    /// The actor must have at least one of these relationships to the case, such as assignee or
     /// supervisor.
     package let by: Relationship
     /// The resulting status.
@@ -42,16 +42,16 @@ package struct Transition: Hashable, Sendable {
         /// The status does not change.
         case same
         case status(CaseStatus)
-        /// The case becomes `open`. If its owner was removed from the directory, it returns to its
+        /// The case becomes `open`. If its assignee was removed from the directory, it returns to its
         /// queue as `new` instead.
         case work
         /// The status that the case had before it was assigned.
         case origin
         /// The case returns to the status that it had before it was deleted. It becomes `new`
-        /// instead if its owner was removed from the directory.
+        /// instead if its assignee was removed from the directory.
         case asBefore
         /// The case returns to the status that it had before it moved to another queue. It becomes
-        /// `new` instead if its former owner was removed from the directory.
+        /// `new` instead if its former assignee was removed from the directory.
         case asBeforeMove
     }
 
@@ -65,7 +65,7 @@ package struct Transition: Hashable, Sendable {
         case replyAwaitsPending
         /// A mail could not be delivered, and as a result the customer has received no reply.
         case answerIsMissing
-        /// The case's owner is an AI agent.
+        /// The case's assignee is an AI agent.
         case aiAgentOwns
         /// An AI agent owns the case, and has neither written nor spoken to the customer.
         case aiAgentSaidNothing
@@ -96,12 +96,12 @@ package struct Transition: Hashable, Sendable {
         case agentForOffer
         /// The agent is a supervisor or in the case's team.
         case agentForTransfer
-        /// The new owner is a human agent or a supervisor, from any team.
+        /// The new assignee is a human agent or a supervisor, from any team.
         case anyAgent
-        /// The new owner has fewer cases than their maximum.
+        /// The new assignee has fewer cases than their maximum.
         case hasCapacity
         /// If a person has accepted the case, they are absent.
-        case ownerIsAbsent
+        case assigneeIsAbsent
         /// If a person has accepted the case, the actor is that person or a supervisor.
         case ownIfAccepted
         /// If the case was escalated to a supervisor, the actor must be a supervisor. See
@@ -154,7 +154,7 @@ package struct Transition: Hashable, Sendable {
         case merged
         /// The case was not closed by a merge.
         case notMerged
-        /// The actor does not own the case, and was not its last owner.
+        /// The actor does not own the case, and was not its last assignee.
         case notOwn
         /// A scheduled reply waits for its time.
         case replyWaits
@@ -167,7 +167,7 @@ package struct Transition: Hashable, Sendable {
         package let rawValue: UInt8
         package init(rawValue: UInt8) { self.rawValue = rawValue }
 
-        /// The actor becomes the owner.
+        /// The actor becomes the assignee.
         package static let takes = Effects(rawValue: 1 << 0)
         /// The case is counted as reopened.
         package static let reopens = Effects(rawValue: 1 << 1)
@@ -177,7 +177,7 @@ package struct Transition: Hashable, Sendable {
         package static let thirdParty = Effects(rawValue: 1 << 3)
         /// The shard creates a follow-up case with the same command.
         package static let followUp = Effects(rawValue: 1 << 4)
-        /// The actor becomes the owner, unless a person has accepted the case. Their case limit does
+        /// The actor becomes the assignee, unless a person has accepted the case. Their case limit does
         /// not apply, or the case would go on to a colleague, who would answer a second time.
         package static let claims = Effects(rawValue: 1 << 7)
     }

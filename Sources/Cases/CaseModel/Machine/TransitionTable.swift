@@ -23,23 +23,23 @@ extension CaseMachine {
 
     private static let creation: [Transition] = [
         Row([], .create, by: [.requester, .teamAgent, .supervisor, .aiAgent, .intake, .integration], to: .status(.new)),
-        Row([], .createAsOwner, by: [.teamAgent, .supervisor, .aiSender], to: .status(.open), effects: .takes),
+        Row([], .createAssigned, by: [.teamAgent, .supervisor, .aiSender], to: .status(.open), effects: .takes),
     ]
 
     /// Transitions that assign or release a case.
     private static let distribution: [Transition] = [
         Row(unowned, .assign, by: [.supervisor, .system], to: .status(.assigned), guards: [.agentForOffer, .hasCapacity]),
-        Row([.assigned], .accept, by: .owner, to: .work),
-        Row([.assigned], .decline, by: [.owner, .system], to: .origin),
+        Row([.assigned], .accept, by: .assignee, to: .work),
+        Row([.assigned], .decline, by: [.assignee, .system], to: .origin),
         Row([.new], .assignToMe, by: .aiSender, to: .status(.open), guards: [.hasCapacity], effects: .takes),
-        Row(live, .assignToMe, by: staff, to: .status(.open), guards: [.notForSupervisors, .ownerIsAbsent, .hasCapacity], effects: .takes),
-        Row([.resolved], .assignToMe, by: staff, to: .status(.open), guards: [.notForSupervisors, .ownerIsAbsent, .hasCapacity], effects: [.takes, .reopens]),
+        Row(live, .assignToMe, by: staff, to: .status(.open), guards: [.notForSupervisors, .assigneeIsAbsent, .hasCapacity], effects: .takes),
+        Row([.resolved], .assignToMe, by: staff, to: .status(.open), guards: [.notForSupervisors, .assigneeIsAbsent, .hasCapacity], effects: [.takes, .reopens]),
         Row([.new], .escalate, by: .aiAgent, to: .status(.escalated)),
-        Row([.new] + inProgress, .escalate, by: [.teamAgent, .supervisor, .aiOwner], to: .status(.escalated), guards: [.notForSupervisors, .ownIfAccepted]),
-        Row(live, .callForHelp, by: .system, to: .same, guards: [.notAlertedYet]),
-        Row(live, .helped, by: .supervisor, to: .same, guards: [.hasOpenAlert]),
+        Row([.new] + inProgress, .escalate, by: [.teamAgent, .supervisor, .aiAssignee], to: .status(.escalated), guards: [.notForSupervisors, .ownIfAccepted]),
+        Row(live, .supervisorAlert, by: .system, to: .same, guards: [.notAlertedYet]),
+        Row(live, .dismissAlert, by: .supervisor, to: .same, guards: [.hasOpenAlert]),
         Row(live, .transferToQueue, by: staff, to: .status(.new), guards: [.notForSupervisors, .ownIfAccepted]),
-        Row([.new], .takeBack, by: .mover, to: .asBeforeMove),
+        Row([.new], .undoTransfer, by: .mover, to: .asBeforeMove),
         Row(beforeClosed + [.deleted], .followQueue, by: .system, to: .same, guards: [.notErased]),
         Row(live, .transferToAgent, by: staff, to: .status(.assigned), guards: [.notForSupervisors, .ownIfAccepted, .agentForTransfer, .hasCapacity]),
         Row(live, .reassign, by: .supervisor, to: .status(.assigned), guards: [.anyAgent]),
@@ -52,21 +52,21 @@ extension CaseMachine {
         Row(unaccepted + [.open, .pending], .park, by: staff, to: .status(.parked), guards: [.notForSupervisors], effects: .claims),
         Row(unaccepted + [.open, .parked], .requestInfo, by: staff, to: .status(.pending), guards: [.notForSupervisors, .carries(.question)], effects: .claims),
         Row([.open, .parked], .requestInfo, by: .aiSender, to: .status(.pending), guards: [.carries(.question)]),
-        Row(unaccepted + [.open, .parked], .waitForExternal, by: staff, to: .status(.pending), guards: [.notForSupervisors, .carries(.party)], effects: .claims),
+        Row(unaccepted + [.open, .parked], .waitOnThirdParty, by: staff, to: .status(.pending), guards: [.notForSupervisors, .carries(.party)], effects: .claims),
         Row([.parked, .pending], .resume, by: staff, to: .work, guards: [.notForSupervisors]),
-        Row([.pending], .resume, by: .aiOwner, to: .work),
+        Row([.pending], .resume, by: .aiAssignee, to: .work),
         Row([.parked], .resume, by: .system, to: .work, guards: [.due]),
         Row([.pending], .remind, by: .system, to: .same, guards: [.due]),
         // An AI agent keeps no case: people get it when either side stays silent.
-        Row([.open, .pending], .noAnswer, by: .system, to: .status(.new), when: .aiAgentSaidNothing, guards: [.due]),
-        Row([.open, .pending], .noAnswer, by: .system, to: .status(.escalated), when: .aiAgentOwns, guards: [.due]),
-        Row([.parked, .pending], .noAnswer, by: .system, to: .work, guards: [.due]),
-        Row(live, .serviceLevel, by: .system, to: .same, guards: [.due]),
+        Row([.open, .pending], .noReply, by: .system, to: .status(.new), when: .aiAgentSaidNothing, guards: [.due]),
+        Row([.open, .pending], .noReply, by: .system, to: .status(.escalated), when: .aiAgentOwns, guards: [.due]),
+        Row([.parked, .pending], .noReply, by: .system, to: .work, guards: [.due]),
+        Row(live, .sla, by: .system, to: .same, guards: [.due]),
     ]
 
     /// Transitions that end or reopen a case.
     private static let ending: [Transition] = [
-        Row(live, .proposeSolution, by: staff, to: .status(.resolved), guards: [.notForSupervisors], effects: .claims),
+        Row(live, .resolve, by: staff, to: .status(.resolved), guards: [.notForSupervisors], effects: .claims),
         Row([.resolved], .acceptSolution, by: [.requester, .link], to: .status(.closed)),
         // An AI agent can never declare a case solved, but the customer can.
         Row([.open, .pending], .acceptSolution, by: [.requester, .link], to: .status(.closed), when: .aiAgentOwns),
@@ -92,9 +92,9 @@ extension CaseMachine {
         Row([.deleted], .erase, by: .supervisor, to: .same, guards: [.notErased]),
         Row([.deleted], .erase, by: .system, to: .same, guards: [.notErased, .trashTimeOver]),
         Row([.archived], .erase, by: .system, to: .status(.deleted)),
-        Row([.resolved], .submitSurvey, by: [.requester, .link], to: .same),
-        Row(ended, .submitSurvey, by: [.requester, .link], to: .same, guards: [.notMerged, .once]),
-        Row(ended, .markRead, by: [.teamAgent, .owner, .supervisor], to: .same, guards: [.unread]),
+        Row([.resolved], .rate, by: [.requester, .link], to: .same),
+        Row(ended, .rate, by: [.requester, .link], to: .same, guards: [.notMerged, .once]),
+        Row(ended, .markRead, by: [.teamAgent, .assignee, .supervisor], to: .same, guards: [.unread]),
     ]
 
     /// Transitions that merge two cases, or undo that. `CaseMerger` runs them in order.
@@ -109,17 +109,17 @@ extension CaseMachine {
 
     /// Transitions for comments, drafts and automatic replies.
     private static let messages: [Transition] = [
-        Row([.new, .escalated, .assigned, .open], .comment, by: [.requester, .link], to: .same, guards: [.carriesMessage]),
-        Row([.parked, .pending], .comment, by: [.requester, .link], to: .work, guards: [.carriesMessage]),
-        Row([.resolved], .comment, by: [.requester, .link], to: .work, guards: [.carriesMessage]),
-        Row([.pending], .comment, by: .awaitedParty, to: .work, guards: [.carriesMessage], effects: .thirdParty),
-        Row([.parked, .pending], .comment, by: .correspondent, to: .work, guards: [.carriesMessage], effects: .thirdParty),
-        Row([.resolved], .comment, by: .correspondent, to: .work, guards: [.carriesMessage], effects: .thirdParty),
-        Row(live, .comment, by: .intake, to: .same, guards: [.carriesMessage], effects: .thirdParty),
-        Row(unaccepted + [.open], .comment, by: staff, to: .status(.pending), when: .replySetsPending, guards: [.notForSupervisors, .carriesMessage], effects: .claims),
-        Row(unaccepted, .comment, by: staff, to: .status(.open), guards: [.notForSupervisors, .carriesMessage], effects: .claims),
-        Row(inProgress + [.resolved], .comment, by: [.teamAgent, .supervisor, .aiSender], to: .same, guards: [.notForSupervisors, .carriesMessage], effects: .claims),
-        Row([.new], .comment, by: .aiSender, to: .status(.open), guards: [.carriesMessage], effects: .takes),
+        Row([.new, .escalated, .assigned, .open], .reply, by: [.requester, .link], to: .same, guards: [.carriesMessage]),
+        Row([.parked, .pending], .reply, by: [.requester, .link], to: .work, guards: [.carriesMessage]),
+        Row([.resolved], .reply, by: [.requester, .link], to: .work, guards: [.carriesMessage]),
+        Row([.pending], .reply, by: .awaitedParty, to: .work, guards: [.carriesMessage], effects: .thirdParty),
+        Row([.parked, .pending], .reply, by: .correspondent, to: .work, guards: [.carriesMessage], effects: .thirdParty),
+        Row([.resolved], .reply, by: .correspondent, to: .work, guards: [.carriesMessage], effects: .thirdParty),
+        Row(live, .reply, by: .intake, to: .same, guards: [.carriesMessage], effects: .thirdParty),
+        Row(unaccepted + [.open], .reply, by: staff, to: .status(.pending), when: .replySetsPending, guards: [.notForSupervisors, .carriesMessage], effects: .claims),
+        Row(unaccepted, .reply, by: staff, to: .status(.open), guards: [.notForSupervisors, .carriesMessage], effects: .claims),
+        Row(inProgress + [.resolved], .reply, by: [.teamAgent, .supervisor, .aiSender], to: .same, guards: [.notForSupervisors, .carriesMessage], effects: .claims),
+        Row([.new], .reply, by: .aiSender, to: .status(.open), guards: [.carriesMessage], effects: .takes),
         // An AI agent's draft is only a suggestion. A person decides whether to send it.
         Row(live, .draft, by: .aiAgent, to: .same, guards: [.carries(.text)]),
         Row(beforeClosed, .automaticReply, by: [.intake, .requester], to: .same, effects: .internalNote),
@@ -131,11 +131,11 @@ extension CaseMachine {
     /// Transitions for a reply that is sent later. Its author takes or accepts the case at once, or
     /// the dispatcher would give it to somebody else.
     private static let scheduling: [Transition] = [
-        Row(unaccepted, .scheduleReply, by: staff, to: .status(.open), guards: [.notForSupervisors, .carries(.text)], effects: .claims),
-        Row(inProgress + [.resolved], .scheduleReply, by: staff, to: .same, guards: [.notForSupervisors, .carries(.text)], effects: .claims),
-        Row(inProgress + [.resolved], .sendScheduledReply, by: staff, to: .same, guards: [.notForSupervisors, .replyWaits]),
-        Row(inProgress + [.resolved], .sendScheduledReply, by: .system, to: .same, guards: [.due]),
-        Row(beforeClosed, .cancelScheduledReply, by: staff, to: .same, guards: [.notForSupervisors, .hasScheduledReply]),
+        Row(unaccepted, .sendLater, by: staff, to: .status(.open), guards: [.notForSupervisors, .carries(.text)], effects: .claims),
+        Row(inProgress + [.resolved], .sendLater, by: staff, to: .same, guards: [.notForSupervisors, .carries(.text)], effects: .claims),
+        Row(inProgress + [.resolved], .sendNow, by: staff, to: .same, guards: [.notForSupervisors, .replyWaits]),
+        Row(inProgress + [.resolved], .sendNow, by: .system, to: .same, guards: [.due]),
+        Row(beforeClosed, .cancelSend, by: staff, to: .same, guards: [.notForSupervisors, .hasScheduledReply]),
         Row([.assigned, .open], .holdReply, by: .system, to: .same, guards: [.due]),
         Row([.parked, .pending, .resolved], .holdReply, by: .system, to: .work, guards: [.due]),
     ]
@@ -152,7 +152,7 @@ extension CaseMachine {
     ]
 
     /// Transitions that record whether a mail reached the customer. If a reply was not delivered,
-    /// the case reopens for its owner. These transitions trust a reported bounce, so mail intake
+    /// the case reopens for its assignee. These transitions trust a reported bounce, so mail intake
     /// must first verify that it is about a mail that we sent.
     private static let delivery: [Transition] = [
         Row([.open], .emailReplies, by: .system, to: .status(.pending), when: .replyAwaitsPending, guards: [.due]),
@@ -196,7 +196,7 @@ extension CaseMachine {
         Row(live, .transferToQueue, by: .integration, to: .status(.new), guards: [.notForSupervisors]),
         Row(live, .reassign, by: .integration, to: .status(.assigned), guards: [.notForSupervisors, .agentForTransfer]),
         Row([.resolved], .reassign, by: .integration, to: .same, guards: [.notForSupervisors, .agentForTransfer]),
-        Row(beforeClosed, .comment, by: .integration, to: .same, guards: [.carriesMessage]),
+        Row(beforeClosed, .reply, by: .integration, to: .same, guards: [.carriesMessage]),
         Row(beforeClosed, .note, by: .integration, to: .same, guards: [.carries(.note)]),
         Row(beforeClosed, .addTag, by: .integration, to: .same),
         Row(beforeClosed, .removeTag, by: .integration, to: .same),

@@ -19,8 +19,8 @@ extension CaseMachine {
             status: record.status,
             isWithdrawn: record.isWithdrawn,
             isUnverified: record.isUnverified,
-            requester: record.requester.principal,
-            owner: record.owner,
+            requester: record.requester.identity,
+            assignee: record.assignee,
             queue: record.queue,
             team: record.team,
             handedUpTo: record.escalation?.target,
@@ -36,13 +36,13 @@ extension CaseMachine {
         status: CaseStatus,
         isWithdrawn: Bool,
         isUnverified: Bool,
-        requester: PrincipalID,
-        owner: PrincipalID?,
+        requester: UserID,
+        assignee: UserID?,
         queue: QueueID,
         team: TeamID,
         handedUpTo target: EscalationTarget?,
-        alsoFor: [QueueFacts],
-        movedBy mover: PrincipalID?
+        alsoFor: [QueueRef],
+        movedBy mover: UserID?
     ) -> Bool {
         guard actor.onlyCase == nil || actor.onlyCase == id else { return false }
         let seesTheBin = [.supervisor, .system, .intake].contains(actor.role)
@@ -51,13 +51,13 @@ extension CaseMachine {
         case .requester where actor.via != nil: return actor.answers(to: requester)
         case .requester where isUnverified:
             // A visitor never answers to the address that they typed, or a merge would take their
-            // lines for its owner's.
+            // lines for its assignee's.
             if actor.isVisitor { return !isWithdrawn && actor.onlyCase == id }
             let isThisCase = actor.onlyCase == id || actor.answersOurEmail
             return !isWithdrawn && isThisCase && actor.answers(to: requester)
         case .requester: return !isWithdrawn && actor.answers(to: requester)
         case .agent:
-            if actor.teams.contains(team) || owner == actor.id || mover == actor.id {
+            if actor.teams.contains(team) || assignee == actor.id || mover == actor.id {
                 return true
             }
             if alsoFor.contains(where: { actor.teams.contains($0.team) }) { return true }

@@ -47,13 +47,13 @@ extension [CaseEvent] {
 
 extension CaseRecord {
     /// Returns a person's unread mention, if there is one.
-    package func mention(of person: PrincipalID) -> MentionRecord? {
+    package func mention(of person: UserID) -> MentionRecord? {
         mentions.first { $0.name == person }
     }
 
     /// Returns the case after a person has read the entries up to `number`, or nil if that ends no
     /// mention. The version stays the same.
-    package func readingMention(by person: PrincipalID, through number: UInt64) -> CaseRecord? {
+    package func readingMention(by person: UserID, through number: UInt64) -> CaseRecord? {
         guard let mention = mention(of: person), mention.entry <= number else { return nil }
         var read = self
         read.mentions.removeAll { $0.name == person }
@@ -73,17 +73,17 @@ extension CaseRecord {
         case (.archive, _): mentions = []
         case (_, .redacted(let redaction)?) where redaction.attachment == 0:
             mentions.removeAll { $0.entry == redaction.entry }
-        case (.note, _), (.comment, _):
+        case (.note, _), (.reply, _):
             // A person who writes in a case has read it.
             mentions.removeAll { $0.name == actor.id }
         default: break
         }
         guard action == .note else { return }
-        let people = events.names(Interaction.mentioned).map { PrincipalID($0) }
+        let people = events.names(Interaction.mentioned).map { UserID($0) }
         let entry = entryCount + 1
         let all =
             mentions.filter { !people.contains($0.name) }
-            + people.map { MentionRecord(name: $0, by: actor.id, entry: entry, at: at) }
+            + people.map { MentionRecord(name: $0, author: actor.id, entry: entry, createdAt: at) }
         mentions = all.suffix(CaseLimits.mentionsMax)
     }
 }

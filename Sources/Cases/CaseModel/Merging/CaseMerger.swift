@@ -85,7 +85,7 @@ package struct CaseMerger: Sendable {
             var unlink = derived(.unlinkMerge(source), on: record.id)
             // The target may have moved out of the caller's reach.
             if !CaseMachine.actions(openTo: unlink.actor, on: record).contains(.unlinkMerge) {
-                unlink.actor = Actor(id: PrincipalID("system"), role: .system)
+                unlink.actor = Actor(id: UserID("system"), role: .system)
             }
             (phase, next) = (.unlinking(outcome), .propose(unlink, scope(of: "unlink", source)))
         case .checking, .linking, .closing, .undoing, .unlinking:
@@ -135,7 +135,7 @@ package struct CaseMerger: Sendable {
                 return close(refusing: "has an unverified customer: merge the other way")
             }
             // So would one who has forged her From, and named himself in Reply-To.
-            if let elsewhere = target.mailAddress, elsewhere != target.requester.address,
+            if let elsewhere = target.mailAddress, elsewhere != target.requester.email,
                 elsewhere != source.mailAddress, !source.isUnverified
             {
                 return close(
@@ -166,7 +166,7 @@ package struct CaseMerger: Sendable {
         var derived = command
         (derived.target, derived.action, derived.expectedVersion) = (target, action, nil)
         derived.salt = Array(SHA256Digest(hashing: command.salt).bytes.prefix(CaseLimits.saltBytes))
-        derived.files = []
+        derived.attachments = []
         return derived
     }
 

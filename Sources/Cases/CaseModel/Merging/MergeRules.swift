@@ -37,10 +37,10 @@ extension CaseRecord {
     /// Describes this case to `target`. The customer waits there too, unless the target is theirs and
     /// has had a reply since they last wrote.
     func asSource(for target: CaseRecord) -> MergeSource {
-        let askedAt = max(lastMessage?.at ?? .zero, calls?.current?.startedAt ?? .zero)
+        let askedAt = max(lastMessage?.createdAt ?? .zero, calls?.current?.startedAt ?? .zero)
         let isAnswered =
-            target.requester.principal == requester.principal && target.waitsSince == nil
-            && target.lastMessage.map { !$0.isCustomers && $0.at > askedAt } == true
+            target.requester.identity == requester.identity && target.waitsSince == nil
+            && target.lastMessage.map { !$0.fromCustomer && $0.createdAt > askedAt } == true
         return MergeSource(
             id: id,
             version: changeVersion,
@@ -52,9 +52,9 @@ extension CaseRecord {
     /// cases neither follow their queue to another team nor keep it from being removed.
     fileprivate func presentQueue(
         _ service: [QueueID: QueueService],
-        or fallback: QueueFacts
-    ) -> QueueFacts {
-        service[queue]?.team.map { QueueFacts(id: queue, team: $0) } ?? fallback
+        or fallback: QueueRef
+    ) -> QueueRef {
+        service[queue]?.team.map { QueueRef(id: queue, team: $0) } ?? fallback
     }
 }
 
@@ -106,7 +106,7 @@ extension CommandContext {
         }
     }
 
-    func queueAfterUndo(default fallback: QueueFacts) -> QueueFacts {
+    func queueAfterUndo(default fallback: QueueRef) -> QueueRef {
         record.presentQueue(facts.service, or: fallback)
     }
 }
@@ -159,13 +159,13 @@ extension CaseCommand {
     /// and only staff read it.
     package func passedOn(from source: CaseRecord, to target: CaseRecord) -> CaseCommand? {
         if let relayed = relayed(on: source) { return relayed.passedOn(from: source, to: target) }
-        guard case .comment(var message) = action, actor.role == .requester else { return nil }
+        guard case .reply(var message) = action, actor.role == .requester else { return nil }
         var command = self
         (command.target, command.expectedVersion) = (target.id, nil)
         (command.copies, command.titleFromLine, command.lineTriggers) = (CopyChoice(), "", nil)
         // An integration speaks for whoever typed the source's address, who may be a stranger.
         let isProved = actor.via == nil || !source.isUnverified
-        if isProved, actor.answers(to: target.requester.principal), !target.isWithdrawn {
+        if isProved, actor.answers(to: target.requester.identity), !target.isWithdrawn {
             if actor.onlyCase != nil { command.actor.onlyCase = target.id }
             command.actor.isVisitor = actor.isVisitor && target.isLiveChat
             return command
@@ -178,8 +178,8 @@ extension CaseCommand {
                 ? [] : [NamedValue("from-name", source.requester.name)]
         )
         message.isUnverified = source.isUnverified && !actor.hasOurEmail
-        guard !message.text.isBlank || !files.isEmpty else { return nil }
-        command.action = .comment(message)
+        guard !message.text.isBlank || !attachments.isEmpty else { return nil }
+        command.action = .reply(message)
         command.actor = Actor(
             id: IdempotencyScope.mergeChannel,
             role: .intake,
@@ -193,12 +193,12 @@ extension CaseCommand {
 
 extension IdempotencyScope {
     /// The channel that takes a customer's comment from a merged case to its target.
-    static let mergeChannel = PrincipalID(channelPrefix + "merge")
+    static let mergeChannel = UserID(channelPrefix + "merge")
 
     /// The scope of this comment on a merge's target.
     package func passedOn(to target: CaseID) -> IdempotencyScope {
         IdempotencyScope(
-            principal: Self.mergeChannel,
+            user: Self.mergeChannel,
             method: "pass on to \(target)",
             key: Hex.encode(digest.bytes),
             requestHash: requestHash

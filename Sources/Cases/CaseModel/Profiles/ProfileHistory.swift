@@ -22,10 +22,10 @@ extension ProfileEvent {
 extension ProfileRecord {
     /// The identities that only the history still names. They may be somebody else's, whose erasure
     /// must find this profile.
-    package var formerIdentities: [PrincipalID] {
-        var seen = Set(identities + [PrincipalID(""), PrincipalID(ProfileEvent.erased)])
+    package var formerIdentities: [UserID] {
+        var seen = Set(identities + [UserID(""), UserID(ProfileEvent.erased)])
         return history.filter(\.isOfIdentity).flatMap {
-            [PrincipalID($0.from), PrincipalID($0.to)]
+            [UserID($0.from), UserID($0.to)]
         }
         .filter { seen.insert($0).inserted }
     }
@@ -64,11 +64,11 @@ extension ProfileRecord {
         trimHistory()
     }
 
-    mutating func forget(_ erased: [PrincipalID]) {
+    mutating func forget(_ erased: [UserID]) {
         let gone = Set(erased).subtracting(identities)
         for index in history.indices where history[index].isOfIdentity {
             for side in [\ProfileEvent.from, \ProfileEvent.to]
-            where gone.contains(PrincipalID(history[index][keyPath: side])) {
+            where gone.contains(UserID(history[index][keyPath: side])) {
                 history[index][keyPath: side] = ProfileEvent.erased
             }
         }
@@ -81,17 +81,17 @@ extension ProfileRecord {
         guard excess > 0 else { return }
         let lines = history
         let kept = identities.compactMap { identity in
-            lines.lastIndex { $0.isOfIdentity && PrincipalID($0.to) == identity }
+            lines.lastIndex { $0.isOfIdentity && UserID($0.to) == identity }
         }
         let dropped = Set(lines.indices.filter { !kept.contains($0) }.prefix(excess))
         history = lines.indices.filter { !dropped.contains($0) }.map { lines[$0] }
     }
 }
 
-extension PrincipalID {
+extension UserID {
     /// The key under which a shard finds the profiles that once had this identity.
-    package var asFormer: PrincipalID { PrincipalID("former:" + rawValue) }
+    package var asFormer: UserID { UserID("former:" + rawValue) }
 
     /// The key under which a shard finds the profiles with this external ID.
-    package static func external(_ id: String) -> PrincipalID { PrincipalID("external:" + id) }
+    package static func external(_ id: String) -> UserID { UserID("external:" + id) }
 }

@@ -60,7 +60,7 @@ extension ProfileRecord {
 
     private mutating func apply(
         _ change: ProfileChange,
-        by author: PrincipalID,
+        by author: UserID,
         at time: Timestamp
     ) throws(CaseRefusal) {
         try change.check()
@@ -85,7 +85,7 @@ extension ProfileRecord {
 
     /// Removes an identity. The last one of a merge takes the rest of that merge with it, so that
     /// no note stays behind about somebody who has left the profile.
-    private mutating func remove(_ identity: PrincipalID) {
+    private mutating func remove(_ identity: UserID) {
         identities.removeAll { $0 == identity }
         guard let index = merges.firstIndex(where: { $0.identities.contains(identity) }) else {
             return
@@ -96,9 +96,9 @@ extension ProfileRecord {
 
     private mutating func merge(
         _ other: ProfileDetails,
-        _ otherIdentities: [PrincipalID],
+        _ otherIdentities: [UserID],
         _ otherNotes: [ProfileNote],
-        by author: PrincipalID,
+        by author: UserID,
         at time: Timestamp
     ) throws(CaseRefusal) {
         let added = otherIdentities.filter { !identities.contains($0) }

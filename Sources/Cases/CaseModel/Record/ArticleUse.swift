@@ -12,7 +12,7 @@ extension ArticleUse {
     /// public, so that even its ID stays with staff.
     var forRequester: ArticleUse? {
         func shown(_ article: ArticleReference) -> ArticleReference? {
-            article.title.isEmpty ? nil : ArticleReference(id: article.id, title: article.title)
+            article.title.isEmpty ? nil : ArticleReference(slug: article.slug, title: article.title)
         }
         let use = ArticleUse(article: article.flatMap(shown), offered: offered.compactMap(shown))
         return use == ArticleUse() ? nil : use
@@ -25,7 +25,7 @@ extension ContentCheck {
         try count(use.suggested.count, "articles.suggested", CaseLimits.suggestionsMax)
         for id in use.suggested { try name(id, "articles.suggested") }
         for article in use.offered + (use.article.map { [$0] } ?? []) {
-            try name(article.id, "articles.id")
+            try name(article.slug, "articles.id")
             try size(article.title, "articles.title", CaseLimits.titleBytesMax)
         }
     }

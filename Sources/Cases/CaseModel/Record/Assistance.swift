@@ -21,7 +21,7 @@ extension CaseRecord {
             }
         }
         guard status != .deleted else { return }
-        if ownerRole == .aiAgent, status.isLive {
+        if assigneeRole == .aiAgent, status.isLive {
             guard assistance?.outcome != .working else { return }
             return changeAssistance { ($0.outcome, $0.handOver) = (.working, nil) }
         }
@@ -49,7 +49,7 @@ extension HandOverReason {
     /// The reason for a hand-over that gave none.
     fileprivate init(_ action: ActionName, by role: Role) {
         switch action {
-        case .noAnswer: self = .late
+        case .noReply: self = .timeout
         case .rejectSolution: self = .rejected
         case .release, .decline: self = .unavailable
         default: self = role.isPerson ? .takenOver : .other
@@ -61,8 +61,8 @@ extension Assistance {
     fileprivate mutating func record(_ use: ArticleUse, by role: Role) {
         func add(_ articles: [ArticleReference], to ids: inout [String]) {
             for article in articles {
-                ids.removeAll { $0.hasSameBytes(as: article.id) }
-                ids = (ids + [article.id]).suffix(CaseLimits.articlesMax)
+                ids.removeAll { $0.hasSameBytes(as: article.slug) }
+                ids = (ids + [article.slug]).suffix(CaseLimits.articlesMax)
             }
         }
         let quoted = use.article.map { [$0] } ?? []

@@ -7,7 +7,7 @@ extension LastMessageRecord {
     /// Shortens a text to one line.
     package init(
         _ text: String,
-        from: PrincipalID,
+        from: UserID,
         isCustomers: Bool,
         isMarkdown: Bool = false,
         at: Timestamp
@@ -15,8 +15,8 @@ extension LastMessageRecord {
         self.text = Self.line(text, keepsBreaks: isMarkdown)
         self.isMarkdown = isMarkdown
         self.from = from
-        self.isCustomers = isCustomers
-        self.at = at
+        self.fromCustomer = isCustomers
+        self.createdAt = at
     }
 
     /// The maximum number of words in a greeting line, such as "Dear Mr van Dyk,".
@@ -99,11 +99,13 @@ extension CaseRecord {
 
     /// True if a person owns the case and has begun to work on it. Any other live case goes to the
     /// person who works on it next.
-    package var isAccepted: Bool { status.hasOwner && status != .assigned && ownerRole != .aiAgent }
+    package var isAccepted: Bool {
+        status.hasAssignee && status != .assigned && assigneeRole != .aiAgent
+    }
 
     /// True from an escalation to a supervisor until the case goes to an agent or back to a queue.
     package var isForSupervisors: Bool {
-        isWithSupervisor || escalation?.target == .supervisor && ownerRole != .agent
+        isWithSupervisor || escalation?.target == .supervisor && assigneeRole != .agent
     }
 
     /// True if the case's contents are erased, leaving only the audit trail of actors, actions and
@@ -112,7 +114,7 @@ extension CaseRecord {
 
     /// Orders waiting cases of the same priority. The higher value is served first.
     package var turn: UInt8 {
-        Self.turn(status, returnedFrom: returnedFrom, needsHelp: needsHelpSince != nil)
+        Self.turn(status, returnedFrom: returnedFrom, needsHelp: alertedSince != nil)
     }
 
     /// Computes a case's rank in its queue (`turn`), for callers that have no `CaseRecord`.
@@ -121,12 +123,12 @@ extension CaseRecord {
         returnedFrom: Role?,
         needsHelp: Bool
     ) -> UInt8 {
-        needsHelp ? needsHelpTurn : returnedFrom != nil ? 3 : status == .escalated ? 2 : 1
+        needsHelp ? alertTurn : returnedFrom != nil ? 3 : status == .escalated ? 2 : 1
     }
 
     /// The `turn` of a case that needs a supervisor's help. It is the highest value, so the case is
     /// served before other cases of the same priority.
-    package static let needsHelpTurn: UInt8 = 4
+    package static let alertTurn: UInt8 = 4
 
     /// True if people outside the case's team may read it.
     package var isShared: Bool { !alsoFor.isEmpty || moved != nil }

@@ -67,7 +67,8 @@ extension CaseCommand {
     func attachingFiles(to events: [CaseEvent]) throws(CaseRefusal) -> [CaseEvent] {
         // Leave the events unchanged if one already lists attachments, as the event of an incoming
         // mail does.
-        guard !files.isEmpty, events.allSatisfy({ $0.interaction?.attachments.isEmpty ?? true })
+        guard !attachments.isEmpty,
+            events.allSatisfy({ $0.interaction?.attachments.isEmpty ?? true })
         else { return events }
         let last = events.lastIndex {
             switch $0 {
@@ -79,7 +80,7 @@ extension CaseCommand {
         var events = events
         events[last] = events[last].changingInteraction {
             $0 = $0 ?? Interaction(channel: .api)
-            $0?.attachments = files
+            $0?.attachments = attachments
         }
         return events
     }
@@ -88,6 +89,6 @@ extension CaseCommand {
 extension Attachment {
     /// The number of chunks in which the file is stored; an empty file has one.
     package var chunkCount: Int {
-        max(1, (Int(byteCount) + CaseLimits.chunkBytes - 1) / CaseLimits.chunkBytes)
+        max(1, (Int(size) + CaseLimits.chunkBytes - 1) / CaseLimits.chunkBytes)
     }
 }

@@ -33,10 +33,10 @@ extension CaseRecord {
         }
         next.setAssistantTurn(after: events, by: actor, at: at)
         // The customer of an AI agent's case is not the one who owes a reply.
-        if action == .noAnswer, ownerRole == .aiAgent { next.isUnanswered = false }
+        if action == .noReply, assigneeRole == .aiAgent { next.isUnanswered = false }
         next.trackAssistance(events, by: actor, action: action)
         next.trackMentions(events, by: actor, action: action, at: at)
-        if actor.id == next.owner { next.backSince = nil }
+        if actor.id == next.assignee { next.backSince = nil }
         next.version += 1
         if next.status != status || !action.isMark { next.changeVersion = next.version }
         if next.noReply != nil, action != .forward,
@@ -65,20 +65,20 @@ extension CaseRecord {
         switch event {
         case .created(let new):
             begin(new)
-            hasSpoken = new.channel == .call || new.asOwner && actor.role.isPerson
+            hasSpoken = new.channel == .phone || new.assignToMe && actor.role.isPerson
             senders = new.senders
-            isRelayed = actor.via != nil && new.channel != .call
+            isRelayed = actor.via != nil && new.channel != .phone
             setCopies(new.firstMessage.interaction?.copies ?? [], byStaff: false)
             beginVerification(of: new)
-            // An agent who creates a case as its owner is already talking to the customer, so the
+            // An agent who creates a case as its assignee is already talking to the customer, so the
             // customer is not waiting.
-            waitsSince = new.asOwner ? nil : new.firstMessage.arrival(before: at) ?? at
+            waitsSince = new.assignToMe ? nil : new.firstMessage.arrival(before: at) ?? at
             if beganWithOutgoingCall { waitsSince = nil }
             workedOnSince = new.firstMessage.arrival(before: at)
             // The first message counts as the customer's, even if staff typed it on their behalf.
             // Its author is then left empty. A colleague's email to the customer names its author.
             let isOthers = actor.role.isStaff || !new.firstMessage.from.isEmpty
-            let from = isOthers ? PrincipalID(new.firstMessage.from) : new.requester.principal
+            let from = isOthers ? UserID(new.firstMessage.from) : new.requester.identity
             let isMarkdown = event.markdown(by: actor.role) != nil
             note(new.firstMessage, from: from, isCustomers: true, isMarkdown: isMarkdown, at)
         case .statusChanged(let from, let to, _, _):
@@ -90,17 +90,17 @@ extension CaseRecord {
             enter(to, from: from, by: action, at: at)
             trackSpam(after: action, by: actor, at: at)
             backSince = actor.role == .system && to == .open ? at : nil
-        case .ownerChanged(_, let to, let role):
-            // Record the previous owner's role, so that a case returned by an AI agent goes to a
+        case .assigneeChanged(_, let to, let role):
+            // Record the previous assignee's role, so that a case returned by an AI agent goes to a
             // person.
-            let isFromAI = action == .noAnswer && ownerRole == .aiAgent
+            let isFromAI = action == .noReply && assigneeRole == .aiAgent
             if action == .release || action == .rejectSolution || isFromAI {
-                returnedFrom = ownerRole
+                returnedFrom = assigneeRole
             }
-            owner = to
-            ownerRole = role
-            ownedSince = to == nil ? nil : at
-            ownershipVersion += 1
+            assignee = to
+            assigneeRole = role
+            assignedSince = to == nil ? nil : at
+            assignmentVersion += 1
             if role != .supervisor { isWithSupervisor = false }
             if to != nil { declinedBy = nil }
         case .queueChanged(let from, let to):
@@ -126,7 +126,7 @@ extension CaseRecord {
                 setCopies(mail.copies, byStaff: actor.role.isStaff)
                 // The first email's Reply-To may have been a forger's.
                 if actor.role == .requester, !mail.info.contains(where: { $0.name == "reply-to" }) {
-                    channelInfo.removeAll { $0.name == Self.answersTo }
+                    channelInfo.removeAll { $0.name == Self.replyTo }
                 }
             }
             let isFromOutside = actor.role == .requester || actor.isCorrespondent
@@ -145,7 +145,7 @@ extension CaseRecord {
             guard actor.role != .system, actor.role != .intake || byThirdParty else { return }
             note(
                 message,
-                from: byThirdParty ? PrincipalID(message.from) : actor.id,
+                from: byThirdParty ? UserID(message.from) : actor.id,
                 isCustomers: isFromOutside,
                 isMarkdown: event.markdown(by: actor.role) != nil,
                 at
@@ -154,14 +154,14 @@ extension CaseRecord {
             escalation = handed
         case .parked(let reason, let until):
             parkedReason = reason
-            dueAt = until
+            nextTimerAt = until
             if until == nil { noReply = NoReplyWait(since: at) }
         case .waiting(let reason):
             pendingReason = reason
             noReply = NoReplyWait(since: at)
         case .assignedFrom(let status, let until):
             assignedFrom = status
-            dueAt = until
+            nextTimerAt = until
         case .declined(let agent):
             declinedBy = agent
         case .resolved(let instant, let closeAt):
@@ -170,7 +170,7 @@ extension CaseRecord {
             reopenWindow = TimeSpan(milliseconds: closeAt.rawValue - instant.rawValue)
         case .reopened:
             reopenCount += 1
-            isSurveyOutdated = survey != nil
+            isRatingOutdated = satisfactionRating != nil
             isSolutionAnswered = false
         case .fieldChanged(let name, _, let value):
             if actor.role == .requester { moved?.endWait() }
@@ -180,8 +180,8 @@ extension CaseRecord {
                 added ? (tags + [tag]).sortedByBytes() : tags.filter { !$0.hasSameBytes(as: tag) }
         case .linked(let link):
             links.append(link)
-        case .surveySubmitted(let word):
-            (survey, isSurveyOutdated) = (word, false)
+        case .rated(let word):
+            (satisfactionRating, isRatingOutdated) = (word, false)
         case .senderMarked(let sender):
             mark(sender)
         case .reviewed(let latest):
@@ -189,10 +189,10 @@ extension CaseRecord {
         case .erased:
             erase()
         case .redacted(let redaction): apply(redaction)
-        case .serviceLevel(let goal, _): mark(goal)
-        case .calledForHelp(let reason):
+        case .sla(let goal, _): mark(goal)
+        case .supervisorAlerted(let reason):
             alerts.append(SupervisorAlertRecord(reason: reason, since: at))
-        case .helped: endAlerts()
+        case .alertDismissed: endAlerts()
         case .deliveryEnded(let report):
             if report.isAnswer, !report.failure.isEmpty {
                 waitsSince = waitsSince ?? at
@@ -238,22 +238,22 @@ extension CaseRecord {
                 as: LastMessageRecord.firstLine(new.firstMessage.text)
             )
             // The customer waits for a first response, unless the agent is talking to them.
-            let isTalking = new.channel == .call || new.channel == .chat
+            let isTalking = new.channel == .phone || new.channel == .chat
             if actor.role.isPerson, !isTalking { waitsSince = at }
         case .fieldChanged(FieldName.requester, _, _):
             // The former customer's words, and the people whom they copied, are not the new one's.
             publicAfter = entryCount
             isTitleInternal = true
-            isSurveyOutdated = survey != nil
-            copies = []
-            if lastMessage?.isCustomers == true { lastMessage = nil }
+            isRatingOutdated = satisfactionRating != nil
+            cc = []
+            if lastMessage?.fromCustomer == true { lastMessage = nil }
         case .fieldChanged(FieldName.title, _, _): isTitleInternal = false
         case .commentAdded, .noteAdded, .interactionAttached:
             guard channel == .chat, let chat = event.interaction, chat.channel == .chat else {
                 return
             }
             hasChatEnded = chat.info.saysEnded
-            if hasChatEnded, status == .assigned { dueAt = nil }
+            if hasChatEnded, status == .assigned { nextTimerAt = nil }
         default: break
         }
     }
@@ -270,7 +270,7 @@ extension CaseRecord {
         } else if role == .aiAgent {
             draftEntry = 0
             // The built-in AI agent's other lines only ask.
-            hasAIAnswer = hasAIAnswer || owner != .assistant || message.articles != nil
+            hasAIAnswer = hasAIAnswer || assignee != .assistant || message.articles != nil
         } else if role.isStaff {
             draftEntry = 0
             if firstResponseAt == nil { firstResponseAt = at }
@@ -282,7 +282,7 @@ extension CaseRecord {
         } else if action == .remind {
             noReply?.isReminded = true
         }
-        guard role.isStaff || action == .noAnswer, message.chat == nil else { return }
+        guard role.isStaff || action == .noReply, message.chat == nil else { return }
         if message.interaction?.sentTo.isEmpty ?? true {
             lastWordAt = at
         } else {
@@ -292,7 +292,7 @@ extension CaseRecord {
 
     private mutating func note(
         _ message: CaseMessage,
-        from: PrincipalID,
+        from: UserID,
         isCustomers: Bool,
         isMarkdown: Bool,
         _ at: Timestamp
@@ -303,9 +303,9 @@ extension CaseRecord {
         case .chat:
             guard let line = ChatTranscript.lines(of: text).last else { break }
             text = line.text
-            if line.speaker != .visitor { from = PrincipalID(line.name) }
+            if line.speaker != .visitor { from = UserID(line.name) }
         // A call's text is a record of the conversation, so it has no single author.
-        case .call: from = PrincipalID("")
+        case .phone: from = UserID("")
         case .email, .api, .webForm, nil: break
         }
         lastMessage = LastMessageRecord(
@@ -323,7 +323,7 @@ extension CaseRecord {
     mutating func setCloseTime() {
         guard statusOutsideTrash == .resolved, let resolvedAt, let reopenWindow else { return }
         let end = max(resolvedAt, lastWordAt ?? resolvedAt) + reopenWindow
-        dueAt = isReplyUnderway ? nil : end
+        nextTimerAt = isReplyUnderway ? nil : end
     }
 
     private mutating func begin(_ new: NewCase) {
@@ -368,40 +368,40 @@ extension CaseRecord {
         }
         if action == .withdraw { isWithdrawn = true }
         status = to
-        if to == .open || action.skipsOpen(from: from), let owner, ownerRole != .aiAgent {
-            if firstWorker == nil { firstWorker = owner }
-            if firstWorker != owner { wasHandedOn = true }
+        if to == .open || action.skipsOpen(from: from), let assignee, assigneeRole != .aiAgent {
+            if firstWorker == nil { firstWorker = assignee }
+            if firstWorker != assignee { wasHandedOn = true }
         }
         if action == .transferToQueue || action == .transferToAgent { wasHandedOn = true }
         parkedReason = nil
         pendingReason = nil
-        dueAt = nil
+        nextTimerAt = nil
         noReply = nil
-        isUnanswered = action == .noAnswer && to.isLive
+        isUnanswered = action == .noReply && to.isLive
         if to != .assigned { assignedFrom = nil }
         if to != .new { alsoFor = [] }
         if to != .new && to != .assigned { returnedFrom = nil }
         let move = moved
         // Forget the last move to another queue once work on the case starts or the move is undone.
         // While the case is only waiting or offered to an agent, the move can still be undone.
-        if to != .new && to != .assigned || action == .takeBack { moved = nil }
+        if to != .new && to != .assigned || action == .undoTransfer { moved = nil }
         // Keep the escalation while the case is only offered to an agent, who may decline. Clear it
         // when work starts.
         if to != .escalated && to != .assigned {
             // An agent who could undo the merge would get the case.
             let isMerged = action == .merge || to == .archived && mergedInto != nil
-            isWithSupervisor = isForSupervisors && (ownerRole == .supervisor || isMerged)
+            isWithSupervisor = isForSupervisors && (assigneeRole == .supervisor || isMerged)
             escalation = nil
         }
-        // A case that loses its owner rejoins the queue, ordered by when the customer began waiting
+        // A case that loses its assignee rejoins the queue, ordered by when the customer began waiting
         // for a reply. A case that an agent merely declined keeps its old position.
-        if !to.hasOwner && to.isLive && from.hasOwner && action != .decline {
+        if !to.hasAssignee && to.isLive && from.hasAssignee && action != .decline {
             queuedAt = waitsSince ?? at
         }
         // Clear the resolution only if the case is active again. Ended cases keep `resolvedAt` for
         // the statistics.
         if to.isLive {
-            if action == .comment || action == .receiveMerge, resolvedAt != nil {
+            if action == .reply || action == .receiveMerge, resolvedAt != nil {
                 isSolutionAnswered = true
             }
             resolvedAt = nil
@@ -412,7 +412,7 @@ extension CaseRecord {
             isSolutionAnswered = false
             draftEntry = 0
         }
-        if action == .takeBack, let move { undo(move) }
+        if action == .undoTransfer, let move { undo(move) }
         if to == .closed { closedAt = at }
         if to == .archived { archivedAt = at }
     }
@@ -423,16 +423,16 @@ extension CaseRecord {
             title = value
             visitor?.awaitsTitle = false
         case FieldName.requester:
-            requester.principal = PrincipalID(value)
+            requester.identity = UserID(value)
             visitor?.signedAs = ""
             isRelayed = false
             forgetSenders()
         case FieldName.requesterName:
             nameCaller(value)
             requester.name = value
-        case FieldName.requesterAddress:
-            requester.address = value
-            channelInfo.removeAll { $0.name == Self.answersTo }
+        case FieldName.requesterEmail:
+            requester.email = value
+            channelInfo.removeAll { $0.name == Self.replyTo }
             standUnderAddress()
         case FieldName.requesterVerified: isUnverified = false
         case FieldName.requesterSignedIn:
@@ -455,7 +455,7 @@ extension CaseRecord {
     /// counts remain for the statistics.
     private mutating func erase() {
         title = ""
-        requester = Requester(principal: PrincipalID(""))
+        requester = Requester(identity: UserID(""))
         isUnverified = false
         channelInfo = []
         chat = nil
@@ -473,7 +473,7 @@ extension CaseRecord {
         firstWorker = nil
         parkedReason = nil
         pendingReason = nil
-        (survey, isSurveyOutdated) = (nil, false)
+        (satisfactionRating, isRatingOutdated) = (nil, false)
         review = nil
         calls = nil
         assistance = nil
@@ -483,7 +483,7 @@ extension CaseRecord {
         lastMessage = nil
         alsoFor = []
         draftEntry = 0
-        copies = []
+        cc = []
         isUnread = false
         deletion = nil
         spam?.source = ""
@@ -492,7 +492,7 @@ extension CaseRecord {
         alerts = []
         moved = nil
         assignedFrom = nil
-        dueAt = nil
+        nextTimerAt = nil
         noReply = nil
         isUnanswered = false
         waitsSince = nil
@@ -502,21 +502,32 @@ extension CaseRecord {
     }
 
     private func assertInvariants() {
-        guard !isErased else { return assert(title.isEmpty && dueAt == nil, "nothing is left") }
+        guard !isErased else {
+            return assert(title.isEmpty && nextTimerAt == nil, "nothing is left")
+        }
         let status = statusOutsideTrash
-        assert(status.hasOwner ? owner != nil : true, "\(status) has an owner")
-        assert(status == .new || status == .escalated ? owner == nil : true, "\(status) has none")
-        assert((owner == nil) == (ownerRole == nil), "an owner has a role")
+        assert(status.hasAssignee ? assignee != nil : true, "\(status) has an assignee")
+        assert(
+            status == .new || status == .escalated ? assignee == nil : true,
+            "\(status) has none"
+        )
+        assert((assignee == nil) == (assigneeRole == nil), "an assignee has a role")
         assert((status == .assigned) == (assignedFrom != nil), "an offer knows where it came from")
         assert(status == .escalated ? escalation != nil : true, "by whom, why and to whom")
         assert((status == .pending) == (pendingReason != nil), "pending says for what")
         assert((status == .parked) == (parkedReason != nil), "parked says why")
-        assert(status == .resolved ? (dueAt == nil) == isReplyUnderway : true, "a resolve closes")
+        assert(
+            status == .resolved ? (nextTimerAt == nil) == isReplyUnderway : true,
+            "a resolve closes"
+        )
         assert(draftEntry == 0 || status.isLive, "after the end nobody answers")
-        assert(!awaitsSendTime || self.status.hasOwner, "a scheduled reply has an owner behind it")
+        assert(
+            !awaitsSendTime || self.status.hasAssignee,
+            "a scheduled reply has an assignee behind it"
+        )
         assert(alsoFor.isEmpty || status == .new, "others may take what nobody has begun")
         assert(
-            dueAt == nil || noReply != nil
+            nextTimerAt == nil || noReply != nil
                 || [.resolved, .parked, .pending, .assigned].contains(status),
             "nothing else is due"
         )
@@ -527,7 +538,7 @@ extension ActionName {
     /// True for the actions with which staff work on a case, and so claim it.
     var isWork: Bool {
         switch self {
-        case .comment, .scheduleReply, .requestInfo, .park, .waitForExternal, .proposeSolution: true
+        case .reply, .sendLater, .requestInfo, .park, .waitOnThirdParty, .resolve: true
         default: false
         }
     }
@@ -542,8 +553,8 @@ extension ActionName {
     /// for other users' concurrent commands.
     var isMark: Bool {
         switch self {
-        case .delivered, .deliveryFailed, .serviceLevel, .draft, .remind, .markRead, .callForHelp,
-            .helped, .followQueue, .review, .emailReplies, .reportCall, .unlinkMerge:
+        case .delivered, .deliveryFailed, .sla, .draft, .remind, .markRead, .supervisorAlert,
+            .dismissAlert, .followQueue, .review, .emailReplies, .reportCall, .unlinkMerge:
             true
         default: false
         }
@@ -565,7 +576,7 @@ extension CaseEvent {
 
 extension Interaction {
     /// True for calls and chats, in which both sides speak.
-    var isConversation: Bool { channel == .call || channel == .chat }
+    var isConversation: Bool { channel == .phone || channel == .chat }
 }
 
 extension Role {

@@ -1,14 +1,14 @@
 import Primitives
 
 extension QueueMove {
-    package init(of record: CaseRecord, by mover: PrincipalID, at instant: Timestamp) {
+    package init(of record: CaseRecord, by mover: UserID, at instant: Timestamp) {
         self.init(
             by: mover,
             at: instant,
             status: record.status,
-            owner: record.owner,
-            ownerRole: record.ownerRole,
-            queue: QueueFacts(id: record.queue, team: record.team),
+            assignee: record.assignee,
+            assigneeRole: record.assigneeRole,
+            queue: QueueRef(id: record.queue, team: record.team),
             queuedAt: record.queuedAt,
             returnedFrom: record.returnedFrom,
             alsoFor: record.alsoFor,
@@ -17,13 +17,13 @@ extension QueueMove {
             parkedReason: record.parkedReason,
             pendingReason: record.pendingReason,
             noReply: record.noReply,
-            dueAt: record.dueAt,
+            dueAt: record.nextTimerAt,
             wasHandedOn: record.wasHandedOn
         )
     }
 
     /// The deadline for undoing the case's move to another queue.
-    package var standsAt: Timestamp { at + CaseLimits.takeBackTime }
+    package var standsAt: Timestamp { at + CaseLimits.undoTransferWindow }
 
     /// Changes the status that undoing the queue move would restore, from pending or parked to
     /// open. Called when a reply may have arrived since the move, so that the case does not wait
@@ -48,12 +48,12 @@ extension CaseRecord {
     }
 
     /// Restores the fields that were saved before the case moved to another queue. Separate events
-    /// restore the owner and the queue.
+    /// restore the assignee and the queue.
     mutating func undo(_ move: QueueMove) {
         wasHandedOn = move.wasHandedOn
         queuedAt = move.queuedAt
-        // Stop if the case did not get its old status back. This happens if its former owner was
-        // removed from the directory. The case then waits for a new owner, and the fields below do
+        // Stop if the case did not get its old status back. This happens if its former assignee was
+        // removed from the directory. The case then waits for a new assignee, and the fields below do
         // not apply.
         guard status == move.status else { return }
         returnedFrom = move.returnedFrom
@@ -63,6 +63,6 @@ extension CaseRecord {
         parkedReason = move.parkedReason
         pendingReason = move.pendingReason
         noReply = move.noReply
-        dueAt = move.dueAt
+        nextTimerAt = move.dueAt
     }
 }

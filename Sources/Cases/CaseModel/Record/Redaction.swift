@@ -13,7 +13,7 @@ extension CaseEvent {
         switch self {
         case .triggered, .noteAdded, .drafted, .escalated, .parked, .declined, .assignedFrom,
             .tagChanged,
-            .deliveryEnded, .serviceLevel, .calledForHelp, .helped, .senderMarked, .reviewed,
+            .deliveryEnded, .sla, .supervisorAlerted, .alertDismissed, .senderMarked, .reviewed,
             .repliesUnseen, .callChanged, .mergedInto, .mergeUndone, .mergeReceived, .mergeUnlinked,
             .replyScheduled, .replyHeld, .scheduleEnded, .redacted:
             return nil
@@ -45,7 +45,7 @@ extension CaseEvent {
             return .interactionAttached(shown, text: "")
         case .erased:
             return .erased(reason: "")
-        case .ownerChanged, .queueChanged, .waiting, .resolved, .reopened, .surveySubmitted:
+        case .assigneeChanged, .queueChanged, .waiting, .resolved, .reopened, .rated:
             return self
         }
     }
@@ -56,7 +56,7 @@ extension NewCase {
     fileprivate func redactedForRequester() -> NewCase {
         var shown = customerFields
         shown.links.removeAll { $0.kind == .relatedTo }
-        if channel == .call { shown.channelInfo = channelInfo.ofCallForRequester }
+        if channel == .phone { shown.channelInfo = channelInfo.ofCallForRequester }
         shown.firstMessage = firstMessage.redactedForRequester()
         return shown
     }
@@ -69,10 +69,10 @@ extension CaseMessage {
         var shown = self
         shown.articles = articles?.forRequester
         shown.interaction?.info.removeAll { $0.name == Interaction.blindCopy }
-        guard let interaction, interaction.channel == .call else { return shown }
+        guard let interaction, interaction.channel == .phone else { return shown }
         shown.text = ""
         shown.interaction = Interaction(
-            channel: .call,
+            channel: .phone,
             externalKey: interaction.externalKey,
             sentAt: interaction.sentAt,
             info: interaction.info.ofCallForRequester,
@@ -102,18 +102,18 @@ extension CaseRecord {
     package func redactedForRequester() -> CaseRecord {
         var shown = customerFields
         shown.links.removeAll { $0.kind == .relatedTo }
-        if channel == .call { shown.channelInfo = channelInfo.ofCallForRequester }
+        if channel == .phone { shown.channelInfo = channelInfo.ofCallForRequester }
         if publicAfter > 0 { shown.channelInfo = [] }
         // A stranger may be reading, and staff may have filled in a real customer's details.
-        if isUnverified { shown.requester = Requester(principal: PrincipalID("")) }
+        if isUnverified { shown.requester = Requester(identity: UserID("")) }
         shown.title = publicTitle
-        if isSurveyOutdated { shown.survey = nil }
+        if isRatingOutdated { shown.satisfactionRating = nil }
         shown.chat = chat?.customerFields
         // The customer may know that it is their turn, but not who else the case waits for.
         if pendingReason == .requester { shown.pendingReason = .requester }
         // Customers see `dueAt` only on a resolved case, where it is the deadline for reopening the
         // case.
-        if status != .resolved { shown.dueAt = nil }
+        if status != .resolved { shown.nextTimerAt = nil }
         return shown
     }
 }
@@ -123,8 +123,8 @@ extension CaseEvent {
     /// call records, which are internal.
     var showsRawToRequester: Bool {
         switch self {
-        case .created(let new): new.firstMessage.interaction?.channel != .call
-        case .commentAdded(let message, _): message.interaction?.channel != .call
+        case .created(let new): new.firstMessage.interaction?.channel != .phone
+        case .commentAdded(let message, _): message.interaction?.channel != .phone
         default: false
         }
     }

@@ -15,7 +15,7 @@ extension CaseLimits {
 
     /// Returns the part of the setting `suspended-cases` that a first message uses.
     package static func suspendedSize(of text: String, files: [Attachment]) -> UInt64 {
-        files.reduce(UInt64(text.utf8.count)) { $0 &+ $1.byteCount } / suspendedUnitBytes + 1
+        files.reduce(UInt64(text.utf8.count)) { $0 &+ $1.size } / suspendedUnitBytes + 1
     }
 }
 
@@ -25,7 +25,7 @@ extension NewCase {
     func settlingSpam() -> NewCase {
         guard spam != nil else { return self }
         var new = self
-        if asOwner || sendsMessage || call?.event == .answer {
+        if assignToMe || sendsMessage || call?.event == .answer {
             new.spam = nil
         } else {
             (new.acknowledgement, new.assistantLimit, new.offer) = ("", nil, nil)
@@ -44,8 +44,8 @@ extension NewCase {
 
 extension CaseRecord {
     /// The person who marked the case as spam. Nil for any other case.
-    var spamMarker: PrincipalID? {
-        spam.flatMap { $0.reason == .marked && deletion != nil ? PrincipalID($0.source) : nil }
+    var spamMarker: UserID? {
+        spam.flatMap { $0.reason == .marked && deletion != nil ? UserID($0.source) : nil }
     }
 
     /// True while the case waits in the trash for a supervisor's review.
@@ -86,7 +86,7 @@ extension CommandContext {
         guard command.action.name == .restore, record.spamMarker == actor.id,
             let since = record.deletion?.at
         else { return false }
-        return at < since + CaseLimits.takeBackTime
+        return at < since + CaseLimits.undoTransferWindow
     }
 
     /// True if a visitor adds an address to their suspended chat, or ends it. They won't wait for the

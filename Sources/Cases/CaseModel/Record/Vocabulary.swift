@@ -6,8 +6,8 @@ extension CaseStatus {
     /// True for the statuses before `resolved`, in which the case may still need work.
     package var isLive: Bool { rawValue <= CaseStatus.pending.rawValue }
 
-    /// True for the statuses that require exactly one owner. New and escalated cases have none.
-    package var hasOwner: Bool {
+    /// True for the statuses that require exactly one assignee. New and escalated cases have none.
+    package var hasAssignee: Bool {
         switch self {
         case .assigned, .open, .parked, .pending, .resolved: true
         default: false
@@ -17,7 +17,7 @@ extension CaseStatus {
 
 /// The limits on a case's contents. Those that requests have too are declared in options.proto.
 package enum CaseLimits {
-    /// The maximum size of a principal, team, queue, tag or field name. Any mail address fits (RFC
+    /// The maximum size of a user, team, queue, tag or field name. Any mail address fits (RFC
     /// 5321 allows 254 bytes).
     package static let nameBytesMax = RequestLimits.nameBytesMax
     /// The maximum size of a title, enough for a subject folded over three lines.
@@ -59,22 +59,22 @@ package enum CaseLimits {
     package static let trashTime = TimeSpan.days(30)
     /// How long an agent can undo moving a case to another queue. A wrong click is noticed within
     /// minutes.
-    package static let takeBackTime = TimeSpan.seconds(600)
+    package static let undoTransferWindow = TimeSpan.seconds(600)
     /// How long the requester's ID stays in the change feed after a case is erased. The ID is
     /// needed to notify the requester's connected clients that the case is gone.
     package static let erasureNoticeTime = TimeSpan.seconds(10)
 }
 
-extension PrincipalID {
-    /// Returns the principal `unverified:NAME`, for a requester whose identity is not confirmed. A
+extension UserID {
+    /// Returns the user `unverified:NAME`, for a requester whose identity is not confirmed. A
     /// long name is truncated by Unicode scalars, because `Character` boundaries could differ
     /// between replicas.
-    package static func unverified(_ name: String) -> PrincipalID {
+    package static func unverified(_ name: String) -> UserID {
         let prefix = "unverified:"
         var kept = name
         while prefix.utf8.count + kept.utf8.count > CaseLimits.nameBytesMax {
             kept.unicodeScalars.removeLast()
         }
-        return PrincipalID(prefix + kept)
+        return UserID(prefix + kept)
     }
 }

@@ -14,7 +14,7 @@ extension CaseRecord {
 
     /// An AI agent's case stays open after its reply, while its timer waits for the customer.
     private var isCustomersTurnWithAIAgent: Bool {
-        ownerRole == .aiAgent && assistant?.awaitsCustomer == true
+        assigneeRole == .aiAgent && assistant?.awaitsCustomer == true
     }
 }
 

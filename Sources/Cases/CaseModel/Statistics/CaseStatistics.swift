@@ -4,7 +4,7 @@ extension Backlog {
     init(_ status: CaseStatus, count: Int64) {
         self.init()
         switch status {
-        case .new, .escalated: waiting = count
+        case .new, .escalated: unassigned = count
         case .assigned, .open: open = count
         case .parked, .pending: pending = count
         case .resolved, .closed, .archived, .deleted: break
@@ -13,7 +13,7 @@ extension Backlog {
 
     /// Adds `other` multiplied by `times`. Pass -1 to subtract.
     package mutating func add(_ other: Backlog, times: Int64 = 1) {
-        waiting += other.waiting * times
+        unassigned += other.unassigned * times
         open += other.open * times
         pending += other.pending * times
     }
@@ -31,29 +31,29 @@ extension CaseStatistics {
         resolvedByAI &+= other.resolvedByAI &* factor
         closed &+= other.closed &* factor
         reopened &+= other.reopened &* factor
-        solvedAtOnce &+= other.solvedAtOnce &* factor
-        thanks &+= other.thanks &* factor
-        surveys &+= other.surveys &* factor
-        ratings &+= other.ratings &* factor
+        firstContactResolutions &+= other.firstContactResolutions &* factor
+        noReplyNeeded &+= other.noReplyNeeded &* factor
+        ratingCount &+= other.ratingCount &* factor
+        ratingSum &+= other.ratingSum &* factor
         satisfied &+= other.satisfied &* factor
         dissatisfied &+= other.dissatisfied &* factor
-        promised &+= other.promised &* factor
-        inTime &+= other.inTime &* factor
+        slaTargets &+= other.slaTargets &* factor
+        slaMet &+= other.slaMet &* factor
         replies &+= other.replies &* factor
         missedCalls &+= other.missedCalls &* factor
         reviews &+= other.reviews &* factor
-        reviewRatings &+= other.reviewRatings &* factor
-        firstAnswerBusiness.add(other.firstAnswerBusiness, times: times)
-        solutionBusiness.add(other.solutionBusiness, times: times)
-        firstAnswer.add(other.firstAnswer, times: times)
-        solution.add(other.solution, times: times)
+        reviewRatingSum &+= other.reviewRatingSum &* factor
+        firstResponseBusinessTime.add(other.firstResponseBusinessTime, times: times)
+        resolutionBusinessTime.add(other.resolutionBusinessTime, times: times)
+        firstResponseTime.add(other.firstResponseTime, times: times)
+        resolutionTime.add(other.resolutionTime, times: times)
         backlog.add(other.backlog, times: times)
         arrivals.addCounts(other.arrivals, times: times)
     }
 
     mutating func add(rating: UInt8) {
-        surveys += 1
-        ratings += UInt64(rating)
+        ratingCount += 1
+        ratingSum += UInt64(rating)
         if rating >= Self.satisfiedRatingMin { satisfied += 1 } else { dissatisfied += 1 }
     }
 
@@ -81,7 +81,7 @@ package struct StatisticsKey: Hashable, Comparable, Sendable {
     /// The queue's team.
     package var team: TeamID
     /// The staff member who acted or who owned the case, if any.
-    package var agent: PrincipalID?
+    package var agent: UserID?
     /// The channel through which the case was created.
     package var channel: CaseChannel
     /// One of the case's tags, as bytes. Empty in the row that counts the case whatever its tags.
@@ -91,7 +91,7 @@ package struct StatisticsKey: Hashable, Comparable, Sendable {
         quarter: Int64,
         queue: QueueID,
         team: TeamID,
-        agent: PrincipalID?,
+        agent: UserID?,
         channel: CaseChannel,
         tag: [UInt8] = []
     ) {
@@ -112,7 +112,7 @@ extension StatisticsKey {
         )
     }
 
-    init(_ record: CaseRecord, agent: PrincipalID?, at: Timestamp) {
+    init(_ record: CaseRecord, agent: UserID?, at: Timestamp) {
         self.init(
             quarter: at.rawValue / Self.quarterMilliseconds,
             queue: record.queue,

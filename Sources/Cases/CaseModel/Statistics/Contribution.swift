@@ -25,7 +25,7 @@ extension CaseStep {
         // A sample leaves no trace in the statistics, which erasing it would not correct.
         if record.isSample { return found }
         countReply(after: before, in: &found)
-        if audit.action == .comment, audit.before == nil, events.count == 1,
+        if audit.action == .reply, audit.before == nil, events.count == 1,
             record.milestones == before?.milestones
         {
             return found
@@ -70,7 +70,7 @@ extension CaseStep {
         guard !record.isInSameBacklog(as: before) else { return }
         for (record, change) in [(before, Int64(-1)), (record, 1)] {
             guard let record, record.status.isLive else { continue }
-            var key = StatisticsKey(record, agent: record.owner, at: self.record.updatedAt)
+            var key = StatisticsKey(record, agent: record.assignee, at: self.record.updatedAt)
             for quarter in [key.quarter, StatisticsKey.now] {
                 key.quarter = quarter
                 found.statistics[key, default: CaseStatistics()].backlog.add(
@@ -91,7 +91,7 @@ extension CaseStep {
 extension CaseRecord {
     /// The milestones that the statistics count.
     fileprivate var counted: [Milestone] {
-        // An answered case stays, or its owner could remove a bad result by calling it spam.
+        // An answered case stays, or its assignee could remove a bad result by calling it spam.
         if spam != nil, milestones[.firstResponse] == nil { return [] }
         guard let aside = milestones[.setAside] else { return milestones }
         return milestones.filter {
@@ -103,14 +103,14 @@ extension CaseRecord {
     fileprivate var tagKeys: [[UInt8]] { tags.map { Array($0.utf8) } }
 
     func isInSameBacklog(as other: CaseRecord?) -> Bool {
-        status == other?.status && owner == other?.owner && queue == other?.queue
+        status == other?.status && assignee == other?.assignee && queue == other?.queue
             && team == other?.team
     }
 
     /// The case's stay in the backlog in which it is now, if any.
     package var presentStay: CountedFact? {
         guard status.isLive, !isSample else { return nil }
-        let place = milestone(.stay, by: owner, status.rawValue)
+        let place = milestone(.stay, by: assignee, status.rawValue)
         var stay = CountedFact(place, of: self, serial: version)
         (stay.since, stay.milestone.at) = (backlogSince ?? createdAt, .distantFuture)
         return stay
@@ -157,22 +157,22 @@ extension CaseRecord {
         case .created: more.created = 1
         case .firstResponse:
             let (calendar, business) = times(until: milestone)
-            more.firstAnswer = DurationSketch(calendar)
-            more.firstAnswerBusiness = DurationSketch(business)
+            more.firstResponseTime = DurationSketch(calendar)
+            more.firstResponseBusinessTime = DurationSketch(business)
         case .resolved:
             let (calendar, business) = times(until: milestone)
-            (more.resolved, more.solvedAtOnce) = (1, UInt64(milestone.value))
-            more.solution = DurationSketch(calendar)
-            more.solutionBusiness = DurationSketch(business)
+            (more.resolved, more.firstContactResolutions) = (1, UInt64(milestone.value))
+            more.resolutionTime = DurationSketch(calendar)
+            more.resolutionBusinessTime = DurationSketch(business)
         case .resolvedByAIAgent: more.resolvedByAI = 1
         case .reopened: more.reopened = 1
         case .closed: more.closed = 1
         case .rated: more.add(rating: milestone.value)
-        case .reviewed: (more.reviews, more.reviewRatings) = (1, UInt64(milestone.value))
+        case .reviewed: (more.reviews, more.reviewRatingSum) = (1, UInt64(milestone.value))
         case .missedCall: more.missedCalls = 1
-        case .thanked: more.thanks = 1
+        case .thanked: more.noReplyNeeded = 1
         case .firstResponseTarget, .nextResponseTarget, .resolutionTarget:
-            (more.promised, more.inTime) = (1, UInt64(milestone.value))
+            (more.slaTargets, more.slaMet) = (1, UInt64(milestone.value))
         case .leftBacklog, .furtherContact, .setAside, .replied, .stay: return nil
         }
         return more

@@ -86,22 +86,22 @@ extension CaseStatistics {
         case .closed: closed
         case .reopened: reopened
         case .resolvedByAI: resolvedByAI
-        case .firstContact: solvedAtOnce
-        case .firstResponses: firstAnswer.count
-        case .noReplyNeeded: thanks
-        case .slaTargets: promised
-        case .slaMet: inTime
-        case .slaMissed: promised &- inTime
-        case .ratings: surveys
+        case .firstContact: firstContactResolutions
+        case .firstResponses: firstResponseTime.count
+        case .noReplyNeeded: noReplyNeeded
+        case .slaTargets: slaTargets
+        case .slaMet: self.slaMet
+        case .slaMissed: slaTargets &- self.slaMet
+        case .ratings: ratingCount
         case .satisfied: satisfied
         case .dissatisfied: dissatisfied
         case .replies: replies
         case .missedCalls: missedCalls
         case .reviews: reviews
-        case .unassigned: UInt64(clamping: backlog.waiting)
+        case .unassigned: UInt64(clamping: backlog.unassigned)
         case .open: UInt64(clamping: backlog.open)
         case .pending: UInt64(clamping: backlog.pending)
-        case .backlog: UInt64(clamping: backlog.waiting + backlog.open + backlog.pending)
+        case .backlog: UInt64(clamping: backlog.unassigned + backlog.open + backlog.pending)
         }
     }
 }

@@ -22,7 +22,7 @@ extension CaseRecord {
         service: [QueueID: QueueService]
     ) {
         // The most common command reaches no milestone: a plain comment on an answered case.
-        if action == .comment, events.count == 1, before.answers > 1, channel != .chat,
+        if action == .reply, events.count == 1, before.answers > 1, channel != .chat,
             !before.hasClocks
         {
             return
@@ -40,18 +40,18 @@ extension CaseRecord {
         {
             mark(as: .furtherContact)
         }
-        if reopenCount > before.reopenCount { reach(.reopened, by: before.owner) }
-        let isSilent = action == .proposeSolution && !events.contains(where: \.isPublicText)
+        if reopenCount > before.reopenCount { reach(.reopened, by: before.assignee) }
+        let isSilent = action == .resolve && !events.contains(where: \.isPublicText)
         // "No reply needed": the case has had neither a reply nor a call, or its resolution stands.
         let isSetAside = isSilent && !isAnswered && calls == nil
         if isSetAside || isSilent && milestones[.resolved] != nil, milestones[.thanked] == nil {
             reach(.thanked, by: actor.id)
         }
-        if let rating = survey?.rating, rating != before.survey?.rating {
-            reach(.rated, by: owner, rating)
+        if let rating = satisfactionRating?.rating, rating != before.satisfactionRating?.rating {
+            reach(.rated, by: assignee, rating)
         }
-        if action == .review, let mark = review?.mark {
-            reach(.reviewed, by: owner, UInt8(clamping: mark))
+        if action == .review, let mark = review?.rating {
+            reach(.reviewed, by: assignee, UInt8(clamping: mark))
         }
         if calls != nil { recordMissedCalls(events, since: before) }
         recordStatus(since: before, action, isSetAside: isSetAside)
@@ -59,14 +59,14 @@ extension CaseRecord {
         let target: Milestone.Kind =
             before.answers == 0 ? .firstResponseTarget : .nextResponseTarget
         record(target, of: .answer, isDone: answers > before.answers, by: responder, since: before)
-        record(.resolutionTarget, of: .solution, isDone: isResolution, by: owner, since: before)
+        record(.resolutionTarget, of: .solution, isDone: isResolution, by: assignee, since: before)
         // A paused clock has no deadline, and one that resumes in closed hours is due at the next
         // opening. Yet its time may be used up, as after a transfer to a queue with a shorter target.
         if isResolution, milestones[.resolutionTarget]?.value == 1,
             let limit = service[before.queue]?.time(for: .resolution, before.priority),
             workTime.milliseconds > limit.milliseconds
         {
-            reach(.resolutionTarget, by: owner, 0)
+            reach(.resolutionTarget, by: assignee, 0)
         }
     }
 
@@ -102,8 +102,8 @@ extension CaseRecord {
         switch action {
         case .requestInfo where actor.role.isPerson: return true
         case .close: return actor.role == .requester || before.status == .pending
-        case .noAnswer: return before.status == .pending && answers > 0
-        case .comment where actor.role == .requester:
+        case .noReply: return before.status == .pending && answers > 0
+        case .reply where actor.role == .requester:
             return isChat ? events.contains { $0.interaction?.channel == .email } : answers == 0
         case .reportCall:
             let isSecondCall = calls?.count ?? 0 > max(1, before.calls?.count ?? 0)
@@ -126,12 +126,12 @@ extension CaseRecord {
             return
         }
         if before.version > 0, before.status.isLive {
-            reach(.leftBacklog, by: owner, before.status.rawValue)
+            reach(.leftBacklog, by: assignee, before.status.rawValue)
         }
         if action == .merge || isSetAside {
             mark(as: .setAside, action == .merge ? 1 : 0)
         } else if status == .closed, before.statusOutsideTrash != .closed {
-            reach(.closed, by: owner)
+            reach(.closed, by: assignee)
         }
     }
 
@@ -151,14 +151,14 @@ extension CaseRecord {
             milestones[.resolved] == nil, milestones[.setAside] == nil
         else { return false }
         if action == .acceptSolution, answers == 0 {
-            reach(.resolvedByAIAgent, by: ownerRole == .aiAgent ? owner : .assistant)
+            reach(.resolvedByAIAgent, by: assigneeRole == .aiAgent ? assignee : .assistant)
             return false
         }
         guard status == .resolved || answers > 0 || hasSpoken else { return false }
         let isAtOnce =
             (answers > 0 || hasSpoken) && reopenCount == 0 && !wasHandedOn
             && milestones[.furtherContact] == nil
-        reach(.resolved, by: owner, isAtOnce ? 1 : 0, closedTime: closedTime(hours))
+        reach(.resolved, by: assignee, isAtOnce ? 1 : 0, closedTime: closedTime(hours))
         return true
     }
 
@@ -167,7 +167,7 @@ extension CaseRecord {
         _ target: Milestone.Kind,
         of goal: ServiceGoal,
         isDone: Bool,
-        by agent: PrincipalID?,
+        by agent: UserID?,
         since before: CaseRecord
     ) {
         guard let running = before.clock(goal), running.stage != .late,
@@ -177,7 +177,7 @@ extension CaseRecord {
             if milestones[target] == nil { reach(target, by: agent, 1) }
         } else if isDone || clock(goal)?.stage == .late {
             // The timer may fire long after the deadline, as after an outage.
-            var miss = milestone(target, by: isDone ? agent : owner, 0)
+            var miss = milestone(target, by: isDone ? agent : assignee, 0)
             miss.at = max(createdAt, min(running.dueAt, updatedAt))
             withdraw(target)
             milestones.append(miss)
@@ -185,14 +185,13 @@ extension CaseRecord {
     }
 
     /// Returns a milestone at the case's latest change, in its present queue.
-    func milestone(_ kind: Milestone.Kind, by agent: PrincipalID?, _ value: UInt8 = 0) -> Milestone
-    {
+    func milestone(_ kind: Milestone.Kind, by agent: UserID?, _ value: UInt8 = 0) -> Milestone {
         Milestone(kind: kind, at: updatedAt, queue: queue, team: team, agent: agent, value: value)
     }
 
     private mutating func reach(
         _ kind: Milestone.Kind,
-        by agent: PrincipalID?,
+        by agent: UserID?,
         _ value: UInt8 = 0,
         closedTime: TimeSpan = .seconds(0)
     ) {
@@ -222,7 +221,7 @@ extension PhoneCallRecord {
 }
 
 extension CaseEvent {
-    var callAgent: PrincipalID? {
+    var callAgent: UserID? {
         if case .callChanged(let change) = self { change.call.agent } else { nil }
     }
 }

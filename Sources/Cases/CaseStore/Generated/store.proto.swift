@@ -22,7 +22,7 @@ package enum CaseSort: UInt8, ProtoEnumeration {
     /// Earliest service-level deadline first. Lists only cases with a running service-level clock.
     case due = 6
     /// Active cases, newest first, followed by ended cases, most recently ended first.
-    case liveFirst = 7
+    case activeFirst = 7
     /// By `CaseRecord.stage`, and by urgency within a stage. See `v1.ListOrder`.
     case work = 8
 
@@ -34,7 +34,7 @@ package enum CaseSort: UInt8, ProtoEnumeration {
         case .updatedDescending: "updated-descending"
         case .queue: "queue"
         case .due: "due"
-        case .liveFirst: "live-first"
+        case .activeFirst: "active-first"
         case .work: "work"
         }
     }
@@ -47,10 +47,10 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var statuses: [CaseStatus]
         internal var queue: QueueID?
         internal var team: TeamID?
-        internal var owner: PrincipalID?
-        internal var requesters: [PrincipalID]
+        internal var assignee: UserID?
+        internal var requesters: [UserID]
         internal var priorities: [Priority]
-        internal var needsHelpIn: QueueList?
+        internal var alertedIn: QueueList?
         internal var channel: CaseChannel?
         internal var tag: String?
         internal var isUnread: Bool
@@ -59,7 +59,7 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var after: CaseSortKey?
         internal var limit: Int
         internal var isInCall: Bool
-        internal var mentioned: PrincipalID?
+        internal var mentioned: UserID?
         internal var externalID: String?
 
         internal init(
@@ -67,10 +67,10 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
             statuses: [CaseStatus] = [],
             queue: QueueID? = nil,
             team: TeamID? = nil,
-            owner: PrincipalID? = nil,
-            requesters: [PrincipalID] = [],
+            assignee: UserID? = nil,
+            requesters: [UserID] = [],
             priorities: [Priority] = [],
-            needsHelpIn: QueueList? = nil,
+            alertedIn: QueueList? = nil,
             channel: CaseChannel? = nil,
             tag: String? = nil,
             isUnread: Bool = false,
@@ -79,17 +79,17 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
             after: CaseSortKey? = nil,
             limit: Int = 100,
             isInCall: Bool = false,
-            mentioned: PrincipalID? = nil,
+            mentioned: UserID? = nil,
             externalID: String? = nil
         ) {
             self.scope = scope
             self.statuses = statuses
             self.queue = queue
             self.team = team
-            self.owner = owner
+            self.assignee = assignee
             self.requesters = requesters
             self.priorities = priorities
-            self.needsHelpIn = needsHelpIn
+            self.alertedIn = alertedIn
             self.channel = channel
             self.tag = tag
             self.isUnread = isUnread
@@ -113,10 +113,10 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
             writer.plain(11, self.isUnread)
             writer.optional(10, self.tag)
             writer.optional(9, self.channel)
-            writer.optional(8, self.needsHelpIn)
+            writer.optional(8, self.alertedIn)
             writer.repeated(7, self.priorities)
             writer.repeated(6, self.requesters)
-            writer.optional(5, self.owner)
+            writer.optional(5, self.assignee)
             writer.optional(4, self.team)
             writer.optional(3, self.queue)
             writer.repeated(2, self.statuses)
@@ -128,10 +128,10 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.statuses = try reader.repeated(2)
             self.queue = try reader.optional(3)
             self.team = try reader.optional(4)
-            self.owner = try reader.optional(5)
+            self.assignee = try reader.optional(5)
             self.requesters = try reader.repeated(6)
             self.priorities = try reader.repeated(7)
-            self.needsHelpIn = try reader.optional(8)
+            self.alertedIn = try reader.optional(8)
             self.channel = try reader.optional(9)
             self.tag = try reader.optional(10)
             self.isUnread = try reader.plain(11)
@@ -149,10 +149,10 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.statuses == right.statuses else { return false }
             guard left.queue == right.queue else { return false }
             guard left.team == right.team else { return false }
-            guard left.owner == right.owner else { return false }
+            guard left.assignee == right.assignee else { return false }
             guard left.requesters == right.requesters else { return false }
             guard left.priorities == right.priorities else { return false }
-            guard left.needsHelpIn == right.needsHelpIn else { return false }
+            guard left.alertedIn == right.alertedIn else { return false }
             guard left.channel == right.channel else { return false }
             guard left.tag.hasSameBytes(as: right.tag) else { return false }
             guard left.isUnread == right.isUnread else { return false }
@@ -189,13 +189,13 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.team }
         _modify { Box.makeUnique(&box); yield &box.value.team }
     }
-    /// Matches only cases with this owner.
-    package var owner: PrincipalID? {
-        get { box.value.owner }
-        _modify { Box.makeUnique(&box); yield &box.value.owner }
+    /// Matches only cases with this assignee.
+    package var assignee: UserID? {
+        get { box.value.assignee }
+        _modify { Box.makeUnique(&box); yield &box.value.assignee }
     }
     /// The requesters to match. Empty matches all.
-    package var requesters: [PrincipalID] {
+    package var requesters: [UserID] {
         get { box.value.requesters }
         _modify { Box.makeUnique(&box); yield &box.value.requesters }
     }
@@ -206,9 +206,9 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
     }
     /// Matches only cases that are in one of these queues and have an active alert to supervisors. Nil
     /// disables the filter.
-    package var needsHelpIn: QueueList? {
-        get { box.value.needsHelpIn }
-        _modify { Box.makeUnique(&box); yield &box.value.needsHelpIn }
+    package var alertedIn: QueueList? {
+        get { box.value.alertedIn }
+        _modify { Box.makeUnique(&box); yield &box.value.alertedIn }
     }
     /// Matches only cases whose first contact arrived through this channel.
     package var channel: CaseChannel? {
@@ -251,7 +251,7 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.isInCall }
     }
     /// Matches only cases with an unread mention of this person.
-    package var mentioned: PrincipalID? {
+    package var mentioned: UserID? {
         get { box.value.mentioned }
         _modify { Box.makeUnique(&box); yield &box.value.mentioned }
     }
@@ -266,10 +266,10 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
         statuses: [CaseStatus] = [],
         queue: QueueID? = nil,
         team: TeamID? = nil,
-        owner: PrincipalID? = nil,
-        requesters: [PrincipalID] = [],
+        assignee: UserID? = nil,
+        requesters: [UserID] = [],
         priorities: [Priority] = [],
-        needsHelpIn: QueueList? = nil,
+        alertedIn: QueueList? = nil,
         channel: CaseChannel? = nil,
         tag: String? = nil,
         isUnread: Bool = false,
@@ -278,10 +278,10 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
         after: CaseSortKey? = nil,
         limit: Int = 100,
         isInCall: Bool = false,
-        mentioned: PrincipalID? = nil,
+        mentioned: UserID? = nil,
         externalID: String? = nil
     ) {
-        box = Box(Fields(scope: scope, statuses: statuses, queue: queue, team: team, owner: owner, requesters: requesters, priorities: priorities, needsHelpIn: needsHelpIn, channel: channel, tag: tag, isUnread: isUnread, updatedSince: updatedSince, sort: sort, after: after, limit: limit, isInCall: isInCall, mentioned: mentioned, externalID: externalID))
+        box = Box(Fields(scope: scope, statuses: statuses, queue: queue, team: team, assignee: assignee, requesters: requesters, priorities: priorities, alertedIn: alertedIn, channel: channel, tag: tag, isUnread: isUnread, updatedSince: updatedSince, sort: sort, after: after, limit: limit, isInCall: isInCall, mentioned: mentioned, externalID: externalID))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -296,13 +296,13 @@ package struct ListSearch: Hashable, Sendable, ProtoMessage {
     /// Its cursor and page size are ignored.
     package var query: TextQuery
     /// Parts of words, which are an alternative to the query's terms.
-    package var words: CaseWords?
+    package var words: SubstringFilter?
     /// The number of the shard's latest cases that are scanned for them.
     package var textsMax: Int
 
     package init(
         query: TextQuery,
-        words: CaseWords? = nil,
+        words: SubstringFilter? = nil,
         textsMax: Int
     ) {
         self.query = query
@@ -438,7 +438,7 @@ package struct FeedItem: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var caseID: CaseID
         internal var version: UInt64
         internal var action: ActionName
-        internal var by: PrincipalID
+        internal var by: UserID
         internal var role: Role
         internal var firstEntry: UInt64
         internal var entryCount: UInt32
@@ -446,7 +446,7 @@ package struct FeedItem: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var before: CaseOutline?
         internal var after: CaseOutline
         internal var dueAt: Timestamp?
-        internal var via: PrincipalID?
+        internal var via: UserID?
         internal var profile: ProfileFeedRow?
 
         internal init(
@@ -455,7 +455,7 @@ package struct FeedItem: Hashable, Sendable, ProtoMessage, CustomReflectable {
             caseID: CaseID,
             version: UInt64 = 0,
             action: ActionName,
-            by: PrincipalID,
+            by: UserID,
             role: Role,
             firstEntry: UInt64 = 0,
             entryCount: UInt32 = 0,
@@ -463,7 +463,7 @@ package struct FeedItem: Hashable, Sendable, ProtoMessage, CustomReflectable {
             before: CaseOutline? = nil,
             after: CaseOutline,
             dueAt: Timestamp? = nil,
-            via: PrincipalID? = nil,
+            via: UserID? = nil,
             profile: ProfileFeedRow? = nil
         ) {
             self.position = position
@@ -545,7 +545,7 @@ package struct FeedItem: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.action }
         _modify { Box.makeUnique(&box); yield &box.value.action }
     }
-    package var by: PrincipalID {
+    package var by: UserID {
         get { box.value.by }
         _modify { Box.makeUnique(&box); yield &box.value.by }
     }
@@ -568,7 +568,7 @@ package struct FeedItem: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.publicEntryCount }
         _modify { Box.makeUnique(&box); yield &box.value.publicEntryCount }
     }
-    /// The case's previous status, owner and other outline fields, if the command changed any of them.
+    /// The case's previous status, assignee and other outline fields, if the command changed any of them.
     /// Nil if the command created the case.
     package var before: CaseOutline? {
         get { box.value.before }
@@ -584,7 +584,7 @@ package struct FeedItem: Hashable, Sendable, ProtoMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.dueAt }
     }
     /// See `AuditEntry.via`.
-    package var via: PrincipalID? {
+    package var via: UserID? {
         get { box.value.via }
         _modify { Box.makeUnique(&box); yield &box.value.via }
     }
@@ -601,7 +601,7 @@ package struct FeedItem: Hashable, Sendable, ProtoMessage, CustomReflectable {
         caseID: CaseID,
         version: UInt64 = 0,
         action: ActionName,
-        by: PrincipalID,
+        by: UserID,
         role: Role,
         firstEntry: UInt64 = 0,
         entryCount: UInt32 = 0,
@@ -609,7 +609,7 @@ package struct FeedItem: Hashable, Sendable, ProtoMessage, CustomReflectable {
         before: CaseOutline? = nil,
         after: CaseOutline,
         dueAt: Timestamp? = nil,
-        via: PrincipalID? = nil,
+        via: UserID? = nil,
         profile: ProfileFeedRow? = nil
     ) {
         box = Box(Fields(position: position, at: at, caseID: caseID, version: version, action: action, by: by, role: role, firstEntry: firstEntry, entryCount: entryCount, publicEntryCount: publicEntryCount, before: before, after: after, dueAt: dueAt, via: via, profile: profile))
@@ -749,7 +749,7 @@ package struct StatisticsGroup: Hashable, Sendable, ProtoMessage {
     /// Nil unless the query groups by team.
     package var team: TeamID?
     /// Nil unless the query groups by agent. Empty for activity that involved no staff member.
-    package var agent: PrincipalID?
+    package var agent: UserID?
     /// Nil unless the query groups by channel.
     package var channel: CaseChannel?
     /// Nil unless the query groups by tag.
@@ -759,7 +759,7 @@ package struct StatisticsGroup: Hashable, Sendable, ProtoMessage {
         period: Int = 0,
         queue: QueueID? = nil,
         team: TeamID? = nil,
-        agent: PrincipalID? = nil,
+        agent: UserID? = nil,
         channel: CaseChannel? = nil,
         tag: String? = nil
     ) {
@@ -1196,7 +1196,7 @@ package struct TextQuery: Hashable, Sendable, ProtoMessage {
     /// The page size, clamped to 1...`StoreLimits.readPageMax`.
     package var limit: Int
     /// The cases of these requesters need not have the terms of `customer`.
-    package var customerIdentities: [PrincipalID]
+    package var customerIdentities: [UserID]
     /// Terms that no text of the case may have. A shard leaves out only the cases that it can tell
     /// cheaply, so the caller checks `ShardReader.texts(of:)`.
     package var excluded: [SearchTerm]
@@ -1212,7 +1212,7 @@ package struct TextQuery: Hashable, Sendable, ProtoMessage {
         createdBefore: Timestamp? = nil,
         below: CaseID? = nil,
         limit: Int = 20,
-        customerIdentities: [PrincipalID] = [],
+        customerIdentities: [UserID] = [],
         excluded: [SearchTerm] = [],
         isUnassigned: Bool = false
     ) {

@@ -16,7 +16,7 @@ struct ProfileTable {
     }
 
     /// Returns the IDs of the profiles that have the identity, oldest first.
-    func holders(of identity: PrincipalID) throws(StoreError) -> [CaseID] {
+    func holders(of identity: UserID) throws(StoreError) -> [CaseID] {
         let select = "SELECT profile FROM profile_identities WHERE identity = ? ORDER BY profile"
         return try sql.all(select, identity.rawValue) { try $0.caseID(0) }
     }
@@ -69,10 +69,10 @@ struct ProfileTable {
 
 extension ProfileRecord {
     /// The profile's rows in `profile_identities` that name a person.
-    var keys: [PrincipalID] { identities + formerIdentities.map(\.asFormer) }
+    var keys: [UserID] { identities + formerIdentities.map(\.asFormer) }
 
     /// The profile's row in `profile_identities` for its external ID, if it has one.
-    fileprivate var externalKeys: [PrincipalID] {
-        details.externalID.isEmpty ? [] : [PrincipalID.external(details.externalID)]
+    fileprivate var externalKeys: [UserID] {
+        details.externalID.isEmpty ? [] : [UserID.external(details.externalID)]
     }
 }

@@ -16,7 +16,7 @@ extension ShardReader {
     }
 
     /// Returns the profiles that have any of the identities, oldest first.
-    package func profiles(of identities: [PrincipalID]) throws(StoreError) -> [ProfileRecord] {
+    package func profiles(of identities: [UserID]) throws(StoreError) -> [ProfileRecord] {
         var ids: Set<CaseID> = []
         for identity in identities { ids.formUnion(try table.holders(of: identity)) }
         var found: [ProfileRecord] = []
@@ -49,7 +49,7 @@ extension ShardReader {
     }
 
     /// Returns whether the requester has a case of any status here. It costs two index lookups.
-    package func hasCase(of requester: PrincipalID) throws(StoreError) -> Bool {
+    package func hasCase(of requester: UserID) throws(StoreError) -> Bool {
         let select = """
             SELECT 1 FROM cases WHERE requester = ?1
             UNION ALL SELECT 1 FROM archived WHERE requester = ?1

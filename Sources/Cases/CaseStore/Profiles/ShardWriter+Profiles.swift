@@ -55,7 +55,7 @@ extension ShardWriter {
     func eraseProfile(_ id: CaseID) throws(StoreError) -> Bool {
         guard let profile = try profiles.load(id) else { return false }
         try profiles.erase(profile, at: memory.state.shardTime)
-        var row = ProfileFeedRow(id: id, version: profile.version + 1, by: PrincipalID(""))
+        var row = ProfileFeedRow(id: id, version: profile.version + 1, by: UserID(""))
         row.isErasure = true
         try appendToFeed(row)
         noteErasure()

@@ -12,7 +12,7 @@ extension CaseSortKey: Comparable {
         case .updated: parts = [updatedAt, id]
         case .updatedDescending: parts = [-updatedAt, -id]
         case .due: parts = [record.slaDueAt?.rawValue ?? .max, id]
-        case .liveFirst: self = CaseSortKey(endedAt: record.closedAt, record.id)
+        case .activeFirst: self = CaseSortKey(endedAt: record.closedAt, record.id)
         case .work: self = CaseSortKey(of: record, at: record.stage)
         case .queue:
             parts = [
@@ -76,9 +76,9 @@ extension CaseQuery {
             && (priorities.isEmpty || priorities.contains(outline.priority))
             && (requesters.isEmpty || requesters.contains(outline.requester))
             && (queue == nil || queue == outline.queue) && (team == nil || team == outline.team)
-            && (owner == nil || owner == outline.owner) && (!isInCall || outline.isInCall)
-            && (needsHelpIn.map {
-                outline.needsHelpSince != nil && $0.queues.contains(outline.queue)
+            && (assignee == nil || assignee == outline.assignee) && (!isInCall || outline.isInCall)
+            && (alertedIn.map {
+                outline.alertedSince != nil && $0.queues.contains(outline.queue)
             }
                 ?? true)
     }

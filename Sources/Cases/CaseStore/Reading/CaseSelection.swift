@@ -93,7 +93,7 @@ struct CaseSelection {
         // A query for deleted cases must also read the `archived` table, because archived cases
         // stay there when they are erased.
         guard part == .archived else { return true }
-        guard query.sort != .queue, query.sort != .due, query.needsHelpIn == nil,
+        guard query.sort != .queue, query.sort != .due, query.alertedIn == nil,
             query.mentioned == nil
         else {
             return false
@@ -123,7 +123,7 @@ struct CaseSelection {
         // erased case has an empty requester.
         if query.statuses.contains(.deleted) { add(Self.notErased) }
         if query.isUnread { add("unread = 1") }
-        add("id IN (SELECT case_id FROM mentions WHERE principal = ?)", query.mentioned?.rawValue)
+        add("id IN (SELECT case_id FROM mentions WHERE user = ?)", query.mentioned?.rawValue)
         if query.isInCall {
             // A case has this timer exactly while it is in a call.
             let kind = CaseTimer.Kind.call.rawValue
@@ -132,11 +132,11 @@ struct CaseSelection {
         if !query.priorities.isEmpty { add(Self.any("priority", query.priorities.map(\.rawValue))) }
         add("external_id = ?", query.externalID)
         add("team = ?", query.team?.rawValue)
-        add("owner = ?", query.owner?.rawValue)
+        add("assignee = ?", query.assignee?.rawValue)
         if !query.requesters.isEmpty { addAny("requester", query.requesters.map(\.rawValue)) }
-        if let queues = query.needsHelpIn?.queues {
+        if let queues = query.alertedIn?.queues {
             // This must match the partial index's condition, so that SQLite can use the index.
-            add("turn = \(CaseRecord.needsHelpTurn)")
+            add("turn = \(CaseRecord.alertTurn)")
             addAny("queue", queues.map(\.rawValue))
         }
         if let channel = query.channel {
@@ -190,11 +190,11 @@ struct CaseSelection {
             let others = "(status IN (2, 3)\(isArchived ? "" : " OR shared = 1"))"
             let names = (actor.teams.map(\.rawValue) + [actor.id.rawValue]).map(Value.text)
             switch rows {
-            case .all: add("(team IN (\(marks)) OR owner = ? OR \(others))", values: names)
+            case .all: add("(team IN (\(marks)) OR assignee = ? OR \(others))", values: names)
             case .ownTeams: addAny("team", actor.teams.map(\.rawValue))
-            case .ownElsewhere: add("team NOT IN (\(marks)) AND owner = ?", values: names)
+            case .ownElsewhere: add("team NOT IN (\(marks)) AND assignee = ?", values: names)
             case .doubtful:
-                add("\(others) AND NOT (team IN (\(marks)) OR owner IS ?)", values: names)
+                add("\(others) AND NOT (team IN (\(marks)) OR assignee IS ?)", values: names)
             }
         case .reviewer: addAny("team", actor.teams.map(\.rawValue))
         case .integration:
@@ -223,14 +223,14 @@ struct CaseSelection {
         case .work:
             parts = parts.dropFirst().map { 0 &- $0 }
             term = "(updated_at, id) < (?, ?)"
-        case .liveFirst:
+        case .activeFirst:
             // Active and ended cases are queried separately. Use the page cursor only if it points
             // at the kind of case that this query lists.
             guard after.isEnded == (part != .live) else { return }
             parts.removeFirst()
             term = after.isEnded ? "(closed_at, id) < (?, ?)" : "id < ?"
         }
-        let descending: Set<CaseSort> = [.createdDescending, .updatedDescending, .liveFirst]
+        let descending: Set<CaseSort> = [.createdDescending, .updatedDescending, .activeFirst]
         let isNegated = descending.contains(query.sort)
         add(term, values: parts.map { .integer(isNegated ? 0 &- $0 : $0) }, isOfOrder: true)
     }
@@ -241,7 +241,7 @@ struct CaseSelection {
         case .updated, .updatedDescending, .due: 2
         case .queue: 4
         case .work: isOfStage ? 4 : 3
-        case .liveFirst: query.after?.isEnded == true ? 3 : 2
+        case .activeFirst: query.after?.isEnded == true ? 3 : 2
         }
     }
 
@@ -254,7 +254,7 @@ struct CaseSelection {
         case .queue: "priority DESC, turn DESC, queued_at, id"
         case .due: "promised_at, id"
         case .work: isOfStage ? "\(Self.urgency), priority DESC, id" : "updated_at DESC, id DESC"
-        case .liveFirst: part == .live ? "id DESC" : "closed_at DESC, id DESC"
+        case .activeFirst: part == .live ? "id DESC" : "closed_at DESC, id DESC"
         }
     }
 

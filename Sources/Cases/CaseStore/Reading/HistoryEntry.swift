@@ -10,12 +10,12 @@ package struct HistoryEntry: Hashable, Sendable {
     package var version: UInt64
     /// The shard's time when the command was applied.
     package var at: Timestamp
-    package var by: PrincipalID
+    package var by: UserID
     package var role: Role
     /// True if the author signed in through a link that was mailed to the address in `by`.
     package var isByLink: Bool
     /// True if the entry is hidden from the customer.
-    package var isStaffOnly: Bool
+    package var isInternal: Bool
     /// The event, without the raw bytes of the mail, chat or call that it came from.
     package var event: CaseEvent
     /// The digest of the raw message. Nil if there is none or the reader may not see it.
@@ -23,7 +23,7 @@ package struct HistoryEntry: Hashable, Sendable {
     /// True if a supervisor has removed the message, which leaves the event without text.
     package var isRedacted = false
     /// The integration that handed in the customer's words.
-    package var via: PrincipalID?
+    package var via: UserID?
 
     package var hasRaw: Bool { rawDigest != nil }
 
@@ -46,7 +46,7 @@ package struct HistoryEntry: Hashable, Sendable {
                 by: names.actor ?? head.actor,
                 role: head.role,
                 isByLink: head.isByLink,
-                isStaffOnly: forCustomer == nil,
+                isInternal: forCustomer == nil,
                 event: item.event,
                 rawDigest: item.rawDigest,
                 isRedacted: item.isRedacted,

@@ -21,7 +21,7 @@ struct ListPlan {
 extension CaseQuery {
     /// True if a filter that matches few cases has an index of its own, so that no walk is needed.
     var isNarrow: Bool {
-        isOfRequester || isInCall || needsHelpIn != nil || isUnread || mentioned != nil
+        isOfRequester || isInCall || alertedIn != nil || isUnread || mentioned != nil
             || externalID != nil
     }
 
@@ -89,7 +89,7 @@ extension CaseSelection {
         if let index = narrowIndex {
             tables = "\(table) \(index)"
             terms += tagCondition
-        } else if query.owner != nil || rows == .ownElsewhere {
+        } else if query.assignee != nil || rows == .ownElsewhere {
             tables = "\(table) INDEXED BY \(table)_owned"
             terms += tagCondition + (isArchive ? [Condition(text: Self.notErased)] : [])
         } else if let tag = query.tag {
@@ -114,7 +114,7 @@ extension CaseSelection {
         if query.externalID != nil { return "INDEXED BY \(part.table)_external" }
         if query.isOfRequester { return "INDEXED BY \(part.table)_requested" }
         if query.isInCall || query.mentioned != nil { return "NOT INDEXED" }
-        if query.needsHelpIn != nil { return "INDEXED BY cases_needing_help" }
+        if query.alertedIn != nil { return "INDEXED BY cases_needing_help" }
         if query.isUnread { return "INDEXED BY \(part.table)_unread" }
         return rows == .doubtful ? "INDEXED BY cases_elsewhere" : nil
     }

@@ -68,7 +68,7 @@ extension ShardReader {
         var found: [CaseRecord] = []
         while found.count < limit, try select.step() {
             let record: CaseRecord = try select.value(0)
-            if record.awaitsAssistant || record.owner == .assistant && hasLeft(record.id) {
+            if record.awaitsAssistant || record.assignee == .assistant && hasLeft(record.id) {
                 found.append(record)
             }
         }
@@ -92,13 +92,13 @@ extension DispatchCase {
         self.init(
             id: record.id,
             status: CaseOutline(record).dispatchStatus,
-            owner: record.owner,
+            assignee: record.assignee,
             queue: record.queue,
             team: record.team,
             priority: record.priority,
             queuedAt: record.queuedAt,
             returnedFrom: record.returnedFrom,
-            needsHelp: record.needsHelpSince != nil,
+            hasAlert: record.alertedSince != nil,
             isRinging: record.isRinging,
             escalationTarget: record.escalation?.target,
             declinedBy: record.declinedBy,
@@ -111,16 +111,16 @@ extension DispatchCase {
         self.init(
             id: item.caseID,
             status: item.after.dispatchStatus,
-            owner: item.after.owner,
+            assignee: item.after.assignee,
             queue: item.after.queue,
             team: item.after.team,
             priority: item.after.priority,
             queuedAt: item.after.queuedAt,
             returnedFrom: item.after.returnedFrom,
-            needsHelp: item.after.needsHelpSince != nil,
+            hasAlert: item.after.alertedSince != nil,
             isRinging: item.after.isRinging,
             escalationTarget: item.after.escalationTarget,
-            declinedBy: item.action == .decline ? item.before?.owner : nil,
+            declinedBy: item.action == .decline ? item.before?.assignee : nil,
             ringsUntil: item.after.ringsUntil,
             isChat: item.after.isLiveChat || item.after.isExternalChat
         )

@@ -11,7 +11,7 @@ extension ShardReader {
         guard query.scope.map({ $0.role != .admin }) ?? true else { return CasePage() }
         let limit = Self.page(query.limit)
         if query.sort == .work { return try workPage(query, limit: limit) }
-        guard query.sort == .liveFirst else {
+        guard query.sort == .activeFirst else {
             return try page(of: [.all, .archived], query, limit: limit)
         }
         let live = try page(of: [.live], query, limit: limit)
@@ -137,7 +137,7 @@ extension ShardReader {
         _ sql: String,
         _ values: [CaseSelection.Value]
     ) throws(StoreError) -> PreparedStatement {
-        let select = try ListTexts.statement(sql, in: db)
+        let select = try ListStatementCache.statement(sql, in: db)
         for (offset, value) in values.enumerated() {
             switch value {
             case .integer(let number): select.bind(Int32(offset) + 1, number)
@@ -156,7 +156,7 @@ extension ShardReader {
         guard let plan = selection.walk else { return nil }
         let select = try statement(plan)
         defer { select.reset() }
-        var page = PageReading(selection, limit: limit, examinedMax: Self.examinedMax)
+        var page = PageBuilder(selection, limit: limit, examinedMax: Self.examinedMax)
         var gap = 0
         while !page.isDone, try select.step() {
             gap = select.isNull(0) ? gap + 1 : 0
@@ -175,7 +175,7 @@ extension ShardReader {
             let select = try statement(selection.ids(limit: rowsMax))
             defer { select.reset() }
             let load = "SELECT record FROM \(whole.part.table) WHERE id = ?"
-            var page = PageReading(selection, limit: limit, examinedMax: rowsMax)
+            var page = PageBuilder(selection, limit: limit, examinedMax: rowsMax)
             while !page.isDone, try select.step() {
                 let record: CaseRecord? = try sql.first(load, select.integer(0)) { try $0.value(0) }
                 guard let record else { throw .corrupt(detail: "an index names a missing case") }
@@ -211,7 +211,7 @@ extension ShardReader {
 }
 
 /// A page that is being filled with a selection's records.
-private struct PageReading {
+private struct PageBuilder {
     private let selection: CaseSelection
     private let limit: Int
     /// The number of records that may still be examined. The limit keeps a list with few matches
@@ -238,7 +238,7 @@ private struct PageReading {
 }
 
 /// Caches list statements, because compiling one takes longer than running most of them.
-enum ListTexts {
+enum ListStatementCache {
     /// The number of statements above which a connection forgets them all. Callers can produce many
     /// variants, and the connection's cache never evicts by itself. A statement takes about 5 kB.
     static let textsMax = 192

@@ -62,7 +62,7 @@ package struct ShardReader {
     }
 
     /// Returns the record that maps an incoming message's key, such as its Message-ID, to a case.
-    package func claim(key: String, channel: PrincipalID) throws(StoreError) -> Claim? {
+    package func claim(key: String, channel: UserID) throws(StoreError) -> Claim? {
         try ClaimTable(sql: sql).find(Claim.digest(key: key, channel: channel))?.claim
     }
 
@@ -95,7 +95,7 @@ package struct ShardReader {
     }
 
     /// Returns a case's undelivered mails, ordered by entry.
-    package func deliveries(of id: CaseID) throws(StoreError) -> [Delivery] {
+    package func deliveries(of id: CaseID) throws(StoreError) -> [OutboxRow] {
         let select = "\(DeliveryTable.select) WHERE case_id = ? ORDER BY number, copy"
         return try sql.all(select, id, read: DeliveryTable.read)
     }
@@ -104,7 +104,7 @@ package struct ShardReader {
     package func deliveries(
         dueAt instant: Timestamp,
         limit: Int
-    ) throws(StoreError) -> [Delivery] {
+    ) throws(StoreError) -> [OutboxRow] {
         try sql.all(DeliveryTable.selectDueSQL, instant, Self.page(limit), read: DeliveryTable.read)
     }
 
@@ -113,7 +113,7 @@ package struct ShardReader {
     package func waitingDeliveries(
         after key: [UInt64],
         limit: Int
-    ) throws(StoreError) -> ([Delivery], count: Int) {
+    ) throws(StoreError) -> ([OutboxRow], count: Int) {
         let select = """
             \(DeliveryTable.select) WHERE (since, case_id, number, copy) > (?, ?, ?, ?)
             ORDER BY since, case_id, number, copy LIMIT ?
@@ -133,10 +133,10 @@ package struct ShardReader {
     }
 
     /// Returns the refused incoming mails up to `latest` with their times, newest first.
-    package func refusedMails(
+    package func rejectedEmails(
         through latest: Timestamp,
         limit: Int
-    ) throws(StoreError) -> [(at: Timestamp, RefusedMailRecord)] {
+    ) throws(StoreError) -> [(at: Timestamp, RejectedEmailRecord)] {
         let select = "SELECT at, mail FROM refused WHERE at <= ? ORDER BY seq DESC LIMIT ?"
         return try sql.all(select, latest, Self.page(limit)) { ($0.instant(0), try $0.value(1)) }
     }

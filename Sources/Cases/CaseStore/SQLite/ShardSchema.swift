@@ -21,7 +21,7 @@ enum ShardSchema {
         channel INTEGER NOT NULL,
         queue TEXT NOT NULL,
         team TEXT NOT NULL,
-        owner TEXT,
+        assignee TEXT,
         requester TEXT NOT NULL,
         updated_at INTEGER NOT NULL,
         unread INTEGER NOT NULL,
@@ -74,14 +74,14 @@ enum ShardSchema {
         CREATE INDEX cases_waiting ON cases (queue, priority DESC, turn DESC, queued_at, id)
             WHERE status IN (1, 2);
         CREATE INDEX cases_in_turn ON cases (
-            priority DESC, turn DESC, queued_at, id, team, owner, shared
+            priority DESC, turn DESC, queued_at, id, team, assignee, shared
         ) WHERE status IN (1, 2);
-        CREATE INDEX cases_elsewhere ON cases (status, queue, team, owner)
+        CREATE INDEX cases_elsewhere ON cases (status, queue, team, assignee)
             WHERE status IN (2, 3) OR shared = 1;
         CREATE INDEX cases_needing_help ON cases (queue, id) WHERE turn = 4;
         CREATE INDEX cases_closed ON cases (closed_at, id) WHERE status = 8;
-        CREATE INDEX cases_owned ON cases (owner, status, id, team) WHERE owner IS NOT NULL;
-        CREATE INDEX cases_unread ON cases (owner, id) WHERE unread = 1;
+        CREATE INDEX cases_owned ON cases (assignee, status, id, team) WHERE assignee IS NOT NULL;
+        CREATE INDEX cases_unread ON cases (assignee, id) WHERE unread = 1;
         CREATE INDEX cases_requested ON cases (requester, id);
         CREATE INDEX cases_words ON cases (closed_at, id, words);
         CREATE INDEX cases_external ON cases (external_id) WHERE external_id IS NOT NULL;
@@ -129,7 +129,7 @@ enum ShardSchema {
         );
         CREATE TABLE archived (\(caseColumns));
         CREATE INDEX archived_number ON archived (number);
-        CREATE INDEX archived_unread ON archived (owner, id) WHERE unread = 1;
+        CREATE INDEX archived_unread ON archived (assignee, id) WHERE unread = 1;
         CREATE INDEX archived_updated ON archived (updated_at, id);
         CREATE INDEX archived_requested ON archived (requester, id);
         CREATE INDEX archived_words ON archived (closed_at, id, words);
@@ -181,7 +181,7 @@ enum ShardSchema {
         );
         CREATE INDEX claims_prefix ON claims (prefix);
         CREATE TABLE gone (
-            principal TEXT PRIMARY KEY
+            user TEXT PRIMARY KEY
         ) WITHOUT ROWID;
         -- When a queue moves to another team, its cases are updated in batches. Without this index,
         -- each batch would scan all of the shard's cases.
@@ -210,7 +210,7 @@ enum ShardSchema {
         -- Without this index, each page of a work list would sort all live cases.
         CREATE INDEX cases_by_urgency ON cases (
             status, priority <> 4, ifnull(ranked_at, 9223372036854775807), priority DESC, id,
-            queue, team, owner, shared, channel
+            queue, team, assignee, shared, channel
         ) WHERE status BETWEEN 1 AND 6;
         -- Without these, a list with a rare filter would scan all cases. No index of cases holds
         -- updated_at, so a comment changes none of them. Erased cases are never listed.
@@ -219,8 +219,8 @@ enum ShardSchema {
             team, queue, status, channel, priority, updated_at DESC, closed_at
         ) WHERE requester <> '';
         CREATE INDEX archived_owned ON archived (
-            owner, status, team, updated_at DESC, closed_at, queue, channel, priority
-        ) WHERE owner IS NOT NULL AND requester <> '';
+            assignee, status, team, updated_at DESC, closed_at, queue, channel, priority
+        ) WHERE assignee IS NOT NULL AND requester <> '';
         CREATE TABLE cases_tags (
             \(tagColumns), PRIMARY KEY (tag, status, id DESC)
         ) WITHOUT ROWID;
@@ -249,7 +249,7 @@ enum ShardSchema {
         CREATE INDEX redactions_of_case ON redactions (case_id);
         -- Each page of the desk counts its reader's mentions.
         CREATE TABLE mentions (
-            principal TEXT NOT NULL, case_id INTEGER NOT NULL, PRIMARY KEY (principal, case_id)
+            user TEXT NOT NULL, case_id INTEGER NOT NULL, PRIMARY KEY (user, case_id)
         ) WITHOUT ROWID;
         -- The reports on the AI agent would otherwise read every case of their period.
         CREATE TABLE assisted (
@@ -283,7 +283,7 @@ enum ShardSchema {
     static let tables: [(name: String, key: String)] = [
         ("meta", "id"), ("cases", "id"), ("archived", "id"), ("changes", "position"),
         ("raw", "case_id, digest"), ("keys", "seq"), ("contact_keys", "seq"),
-        ("claims", "seq"), ("gone", "principal"),
+        ("claims", "seq"), ("gone", "user"),
         ("timers", "at, case_id, kind"), ("deliveries", "case_id, number, copy"),
         ("automatic", "address"), ("refused", "seq"), ("tallies", "queue, team, status"),
         ("service", "id"),
@@ -292,7 +292,7 @@ enum ShardSchema {
         ("uploads", "case_id, holder, file"),
         ("profiles", "id"), ("profile_identities", "identity, profile"),
         ("profile_words", "word, profile"),
-        ("mentions", "principal, case_id"),
+        ("mentions", "user, case_id"),
         ("redactions", "position"),
         ("assisted", "kind, name, id"), ("assisted_counts", "day, kind, name"),
         ("figures", "dimensions, span, quarter, queue, team, agent, channel, tag"),

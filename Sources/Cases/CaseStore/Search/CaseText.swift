@@ -27,18 +27,18 @@ extension CaseText {
 extension CaseRecord {
     /// The customer's name, address, phone number and identity.
     var customerTexts: [String] {
-        let identity = requester.principal.rawValue
+        let identity = requester.identity.rawValue
         let bare = identity.drop { $0 != ":" }.dropFirst()
         // A visitor's identity is a random number, and the others usually repeat a field.
         let isNews =
             !identity.hasPrefix("visitor:")
-            && (bare.isEmpty || bare != requester.address && bare != requester.phone)
+            && (bare.isEmpty || bare != requester.email && bare != requester.phone)
         let other = isNews ? (bare.isEmpty ? identity : String(bare)) : ""
-        return [requester.name, requester.address, requester.phone, other]
+        return [requester.name, requester.email, requester.phone, other]
     }
 
     fileprivate var searchableTexts: [String] {
-        [title] + customerTexts + tags + fields.map(\.value) + copies
+        [title] + customerTexts + tags + fields.map(\.value) + cc
     }
 }
 
@@ -54,7 +54,7 @@ extension CaseEvent {
             case .noteAdded(let text, _), .interactionAttached(_, let text): [text]
             case .statusChanged(_, _, _, let reason), .parked(let reason, _): [reason]
             case .escalated(let escalation): [escalation.reason]
-            case .surveySubmitted(let survey): [survey.text]
+            case .rated(let survey): [survey.text]
             default: []
             }
         guard let interaction else { return texts }
@@ -107,7 +107,7 @@ extension ShardReader {
             read += select.byteCount(0) + select.byteCount(1) + select.byteCount(2)
             let entries = try HistoryEntry.all(
                 select.value(0),
-                CustomerNames(requester: record.requester.principal),
+                CustomerNames(requester: record.requester.identity),
                 shown: select.value(1),
                 inside: select.value(2)
             )

@@ -41,8 +41,8 @@ extension CaseID {
 enum IndexLabel {
     case queue(QueueID)
     case team(TeamID)
-    case owner(PrincipalID)
-    case requester(PrincipalID)
+    case assignee(UserID)
+    case requester(UserID)
     case status(CaseStatus)
     case channel(CaseChannel)
     case priority(Priority)
@@ -53,10 +53,10 @@ enum IndexLabel {
 
     static func all(of record: CaseRecord) -> [IndexLabel] {
         var labels: [IndexLabel] = [
-            .queue(record.queue), .team(record.team), .requester(record.requester.principal),
+            .queue(record.queue), .team(record.team), .requester(record.requester.identity),
             .channel(record.channel),
         ]
-        if let owner = record.owner { labels.append(.owner(owner)) }
+        if let assignee = record.assignee { labels.append(.assignee(assignee)) }
         // Nearly all cases are archived and of normal priority, so those labels would select nothing.
         if record.status != .archived { labels.append(.status(record.status)) }
         if record.priority != .normal { labels.append(.priority(record.priority)) }
@@ -72,7 +72,7 @@ enum IndexLabel {
             switch self {
             case .queue(let queue): "q" + queue.rawValue
             case .team(let team): "t" + team.rawValue
-            case .owner(let owner): "o" + owner.rawValue
+            case .assignee(let assignee): "o" + assignee.rawValue
             case .requester(let requester): "r" + requester.rawValue
             case .status(let status): "s\(status.rawValue)"
             case .channel(let channel): "c\(channel.rawValue)"
@@ -93,7 +93,7 @@ extension TextQuery {
     var labels: [[IndexLabel]] {
         var groups: [[IndexLabel]] = [
             filter.queue.map { [.queue($0)] } ?? [], filter.team.map { [.team($0)] } ?? [],
-            filter.owner.map { [.owner($0)] } ?? [], filter.tag.map { [.tag($0)] } ?? [],
+            filter.assignee.map { [.assignee($0)] } ?? [], filter.tag.map { [.tag($0)] } ?? [],
             filter.requesters.map(IndexLabel.requester),
             filter.statuses.contains(.archived) ? [] : filter.statuses.map(IndexLabel.status),
             filter.priorities.contains(.normal) ? [] : filter.priorities.map(IndexLabel.priority),
@@ -104,7 +104,7 @@ extension TextQuery {
         if let actor = filter.scope {
             let teams = actor.teams.map(IndexLabel.team)
             switch actor.role {
-            case .agent: groups.append(teams + [.owner(actor.id), .elsewhere])
+            case .agent: groups.append(teams + [.assignee(actor.id), .elsewhere])
             case .reviewer, .integration: groups.append(teams)
             case .aiAgent: groups.append(actor.queues.map(IndexLabel.queue))
             case .supervisor, .system, .intake, .admin, .requester: break

@@ -9,7 +9,7 @@ extension ShardReader {
     /// - Returns: up to one case more than the query's limit, newest first, and whether cases were
     ///   left unscanned. The query's terms are ignored.
     package func recent(
-        with words: CaseWords,
+        with words: SubstringFilter,
         _ query: TextQuery,
         textsMax: Int
     ) throws(StoreError) -> (records: [CaseRecord], isLimited: Bool) {
@@ -25,12 +25,12 @@ extension ShardReader {
 
     /// Returns the candidates of `recent(with:_:textsMax:)`, whoever may see them.
     func ids(
-        with words: CaseWords,
+        with words: SubstringFilter,
         _ list: CaseQuery,
         textsMax: Int
     ) throws(StoreError) -> (ids: Set<CaseID>, isLimited: Bool) {
         var filter = list
-        (filter.sort, filter.after) = (.liveFirst, nil)
+        (filter.sort, filter.after) = (.activeFirst, nil)
         // A case is found by its id however old it is.
         var found = Set([CaseID(words.text)].compactMap(\.self))
         var left = textsMax

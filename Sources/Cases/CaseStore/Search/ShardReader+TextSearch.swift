@@ -37,8 +37,8 @@ extension TextQuery {
         let heads = excluded.isEmpty ? [] : names + [SearchWords(record.title)]
         return rows(in: record.id.shard, below: nil).contains(record.id.indexRow)
             && Set(tags).allSatisfy { tag in record.tags.contains { same($0, tag) } }
-            && (!isUnassigned || record.owner == nil)
-            && (customerIdentities.contains(record.requester.principal)
+            && (!isUnassigned || record.assignee == nil)
+            && (customerIdentities.contains(record.requester.identity)
                 || Set(customer).allSatisfy { names.contains(where: $0.occurs) })
             && !excluded.contains { heads.contains(where: $0.occurs) }
             && Set(fields).allSatisfy { field in

@@ -124,7 +124,7 @@ package struct WordFinder: Sendable {
                     isCut && position == reading.folded.count - 1 && matched >= Self.charactersMin
                 guard matched == phrase.bytes.count || endsCut else { continue }
                 for hit in max(marked, position + 1 - matched)...position {
-                    isHit[Int(reading.owners[hit])] = true
+                    isHit[Int(reading.assignees[hit])] = true
                 }
                 marked = position + 1
             }
@@ -181,7 +181,7 @@ private struct Reading {
     private(set) var glyphs: [Glyph] = []
     /// The glyphs as search folds them, and for each byte the index of its glyph.
     private(set) var folded: [UInt8] = []
-    private(set) var owners: [UInt32] = []
+    private(set) var assignees: [UInt32] = []
 
     private let bytes: [UInt8]
     private let format: WordFinder.Format
@@ -292,7 +292,7 @@ private struct Reading {
         } else {
             TextFold.append(scalar, to: &folded)
         }
-        while owners.count < folded.count { owners.append(UInt32(glyphs.count)) }
+        while assignees.count < folded.count { assignees.append(UInt32(glyphs.count)) }
         let (start, end) = (UInt32(range.lowerBound), UInt32(range.upperBound))
         glyphs.append(Glyph(scalar: scalar, start: start, end: end))
     }

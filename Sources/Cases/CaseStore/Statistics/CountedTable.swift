@@ -79,7 +79,7 @@ struct CountedTable {
                 at: row.instant(0),
                 queue: QueueID(row.text(4)),
                 team: TeamID(row.text(5)),
-                agent: agent.isEmpty ? nil : PrincipalID(agent),
+                agent: agent.isEmpty ? nil : UserID(agent),
                 value: UInt8(clamping: row.integer(3))
             )
             let (id, since) = (try row.caseID(1), row.instant(8))
@@ -145,7 +145,7 @@ extension ShardReader {
         } else {
             let select = """
                 SELECT id FROM cases WHERE id < ?1 AND status BETWEEN ?2 AND ?3
-                AND (?4 IS NULL OR queue = ?4) AND (?5 IS NULL OR ifnull(owner, '') = ?5)
+                AND (?4 IS NULL OR queue = ?4) AND (?5 IS NULL OR ifnull(assignee, '') = ?5)
                 ORDER BY id DESC
                 """
             let bound: [any SQLValue] = [

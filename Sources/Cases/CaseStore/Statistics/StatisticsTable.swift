@@ -77,7 +77,7 @@ struct StatisticsTable {
                 switch part {
                 case .queue: group.queue = QueueID(row.text(2))
                 case .team: group.team = TeamID(row.text(3))
-                case .agent: group.agent = PrincipalID(row.text(4))
+                case .agent: group.agent = UserID(row.text(4))
                 case .tag: group.tag = level.hasTags ? row.text(6) : nil
                 case .channel:
                     group.channel = CaseChannel(rawValue: UInt8(clamping: row.integer(5)))

@@ -49,9 +49,9 @@ private struct CaseColumn: Sendable {
         CaseColumn(name: "channel") { .integer(Int64($0.record.channel.rawValue)) },
         CaseColumn(name: "queue") { .text($0.record.queue.rawValue) },
         CaseColumn(name: "team") { .text($0.record.team.rawValue) },
-        CaseColumn(name: "owner") { .text($0.record.owner?.rawValue) },
+        CaseColumn(name: "assignee") { .text($0.record.assignee?.rawValue) },
         CaseColumn(name: "requester", isSteady: true) {
-            .text($0.record.requester.principal.rawValue)
+            .text($0.record.requester.identity.rawValue)
         },
         CaseColumn(name: "unread") { .integer($0.record.isUnread ? 1 : 0) },
         CaseColumn(name: "turn") { .integer(Int64($0.record.turn)) },
@@ -155,7 +155,7 @@ final class CaseTable {
             switch column.value(stored) {
             case .integer(let number): statement.bind(position, number)
             case .text(let text): statement.bind(position, text)
-            case .words: statement.bind(position, CaseWords.text(of: stored.record))
+            case .words: statement.bind(position, SubstringFilter.text(of: stored.record))
             }
         }
         try statement.run()
@@ -182,12 +182,12 @@ final class CaseTable {
         return try sql.all(select, instant, limit) { try $0.caseID(0) }
     }
 
-    /// Returns up to `limit` of a principal's cases that can be released (statuses `assigned`
+    /// Returns up to `limit` of a user's cases that can be released (statuses `assigned`
     /// through `pending`).
-    func owned(by principal: PrincipalID, limit: Int) throws(StoreError) -> [CaseID] {
+    func owned(by user: UserID, limit: Int) throws(StoreError) -> [CaseID] {
         let select =
-            "SELECT id FROM cases WHERE owner = ? AND status BETWEEN 3 AND 6 ORDER BY status, id LIMIT ?"
-        return try sql.all(select, principal.rawValue, limit) { try $0.caseID(0) }
+            "SELECT id FROM cases WHERE assignee = ? AND status BETWEEN 3 AND 6 ORDER BY status, id LIMIT ?"
+        return try sql.all(select, user.rawValue, limit) { try $0.caseID(0) }
     }
 
     /// Returns up to `limit` cases of the given queue and team. Includes only unfinished cases, and

@@ -14,7 +14,7 @@ package struct Claim: Hashable, Sendable {
     package var caseID: CaseID?
 
     /// Returns a claim's lookup key: the SHA-256 of the length-prefixed channel and key.
-    package static func digest(key: String, channel: PrincipalID) -> SHA256Digest {
+    package static func digest(key: String, channel: UserID) -> SHA256Digest {
         var writer = ByteWriter(reserving: 256)
         writer.write(channel.rawValue)
         writer.write(key)

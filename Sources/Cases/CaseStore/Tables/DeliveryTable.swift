@@ -3,11 +3,11 @@ import Primitives
 import ReplicaStore
 
 /// An outgoing mail that has not been delivered yet.
-package struct Delivery: Hashable, Sendable {
+package struct OutboxRow: Hashable, Sendable {
     package var caseID: CaseID
     /// The number of the history entry that holds the mail's text.
     package var entry: UInt64
-    /// The number of the Cc recipient, or 0 for the mail to the customer. See `SentMail.copy`.
+    /// The number of the Cc recipient, or 0 for the mail to the customer. See `OutboundMessageID.copy`.
     package var copy: UInt32 = 0
     /// The time of the next attempt. While an attempt is in flight, this is its deadline.
     package var nextAt: Timestamp
@@ -32,7 +32,7 @@ struct DeliveryTable {
 
     let sql: SQLConnection
 
-    func save(_ delivery: Delivery) throws(StoreError) {
+    func save(_ delivery: OutboxRow) throws(StoreError) {
         let values: [any SQLValue] = [
             delivery.caseID, delivery.entry, delivery.copy, delivery.nextAt, delivery.since,
             delivery.tries, delivery.isAwaited, delivery.problem,
@@ -41,13 +41,14 @@ struct DeliveryTable {
         try sql.run("INSERT OR REPLACE INTO deliveries \(row)", with: values)
     }
 
-    func find(_ id: CaseID, _ entry: UInt64, copy: UInt32) throws(StoreError) -> Delivery? {
+    func find(_ id: CaseID, _ entry: UInt64, copy: UInt32) throws(StoreError) -> OutboxRow? {
         let select = "\(Self.select) WHERE case_id = ? AND number = ? AND copy = ?"
         return try sql.first(select, id, entry, copy, read: Self.read)
     }
 
     /// Returns the deliveries whose last attempt failed and whose retry is not due yet.
-    func failed(of id: CaseID?, after now: Timestamp, limit: Int) throws(StoreError) -> [Delivery] {
+    func failed(of id: CaseID?, after now: Timestamp, limit: Int) throws(StoreError) -> [OutboxRow]
+    {
         let select = """
             \(Self.select) WHERE next_at > ?1 AND problem != ''
             AND (?2 = 0 OR case_id = ?2) ORDER BY case_id, number, copy LIMIT ?3
@@ -56,8 +57,8 @@ struct DeliveryTable {
         return try sql.all(select, now, only, limit, read: Self.read)
     }
 
-    static func read(_ row: PreparedStatement) throws(StoreError) -> Delivery {
-        Delivery(
+    static func read(_ row: PreparedStatement) throws(StoreError) -> OutboxRow {
+        OutboxRow(
             caseID: try row.caseID(0),
             entry: row.bits(1),
             copy: UInt32(clamping: row.integer(2)),
@@ -69,7 +70,7 @@ struct DeliveryTable {
         )
     }
 
-    func remove(_ delivery: Delivery) throws(StoreError) {
+    func remove(_ delivery: OutboxRow) throws(StoreError) {
         let delete = "DELETE FROM deliveries WHERE case_id = ? AND number = ? AND copy = ?"
         try sql.run(delete, delivery.caseID, delivery.entry, delivery.copy)
     }
@@ -91,7 +92,7 @@ struct DeliveryTable {
 
 /// Counts the automatic mails sent to each address in the current hour. Addresses are stored only
 /// as hashes, because erasing a case does not clean this table.
-struct AutomaticTable {
+struct AutomaticEmailTable {
     let sql: SQLConnection
 
     /// Counts one mail to the address. Returns false if the address has reached its limit. A mail

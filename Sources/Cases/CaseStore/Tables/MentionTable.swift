@@ -11,7 +11,7 @@ struct MentionTable {
         if stored.record.mentions.isEmpty, old.record.mentions.isEmpty { return }
         let id = stored.record.id
         for mention in old.record.mentions where stored.record.mention(of: mention.name) == nil {
-            let delete = "DELETE FROM mentions WHERE principal = ? AND case_id = ?"
+            let delete = "DELETE FROM mentions WHERE user = ? AND case_id = ?"
             try sql.run(delete, mention.name.rawValue, id)
         }
         for mention in stored.record.mentions where old.record.mention(of: mention.name) == nil {

@@ -49,14 +49,14 @@ extension CaseQuery {
     /// True if the `tallies` table can count this query: it filters only by queue, team and status.
     /// Deleted cases are an exception, because the table counts the erased ones with them.
     var isTallied: Bool {
-        isByColumns && owner == nil && requesters.isEmpty && priorities.isEmpty
-            && channel == nil && updatedSince == nil && needsHelpIn == nil && !isUnread && !isInCall
+        isByColumns && assignee == nil && requesters.isEmpty && priorities.isEmpty
+            && channel == nil && updatedSince == nil && alertedIn == nil && !isUnread && !isInCall
             && mentioned == nil && externalID == nil
             && (sort == .queue || !statuses.isEmpty && !statuses.contains(.deleted))
             && sort != .due && [nil, .supervisor, .agent, .reviewer].contains(scope?.role)
     }
 
-    /// True if the query matches only cases that have no owner.
+    /// True if the query matches only cases that have no assignee.
     package var isOfUnowned: Bool {
         sort == .queue
             || !statuses.isEmpty && statuses.allSatisfy(WorkStage.unassigned.statuses.contains)
@@ -87,7 +87,7 @@ extension ShardReader {
             narrow("team", scope.teams.map(\.rawValue))
         }
         let queue = queues.isEmpty ? "''" : "queue"
-        let select = try ListTexts.statement(
+        let select = try ListStatementCache.statement(
             """
             SELECT \(queue), sum(count) FROM tallies WHERE \(conditions.joined(separator: " AND "))
             GROUP BY 1

@@ -3,7 +3,7 @@ import Primitives
 import ReplicaStore
 
 /// Records who uploaded which file for which case, so that uploads have budgets and an erasure
-/// finds them. `FileTable` holds their content.
+/// finds them. `AttachmentTable` holds their content.
 ///
 /// Invariant: between commands, the file of every unattached row has a row with case ID 0 in
 /// `file_uses`. The shard's budget limits the number of unattached rows.
@@ -30,8 +30,8 @@ struct UploadTable {
                 AND (attached = 1 OR at > ?4)
                 """
             let fits = try sql.first(others, id, holder, file.bytes, liveSince) {
-                $0.bits(0) + upload.byteCount <= upload.caseBytesMax
-                    && $0.bits(1) + upload.byteCount <= upload.unattachedBytesMax
+                $0.bits(0) + upload.size <= upload.caseBytesMax
+                    && $0.bits(1) + upload.size <= upload.unattachedBytesMax
             }
             guard fits == true else { return false }
         }
@@ -39,7 +39,7 @@ struct UploadTable {
             INSERT INTO uploads VALUES (?1, ?2, ?3, ?4, ?5, ?6, 0)
             ON CONFLICT (case_id, holder, file) DO UPDATE SET at = ?5
             """
-        try sql.run(insert, id, holder, file.bytes, upload.byteCount, time, upload.isCustomers)
+        try sql.run(insert, id, holder, file.bytes, upload.size, time, upload.isCustomers)
         return true
     }
 
@@ -84,7 +84,7 @@ struct UploadTable {
         try removeUnattached(file.bytes)
     }
 
-    /// Removes the unattached rows whose files `FileTable` has released.
+    /// Removes the unattached rows whose files `AttachmentTable` has released.
     func removeReleased() throws(StoreError) {
         let used = "SELECT file FROM file_uses WHERE case_id = 0"
         try sql.run("DELETE FROM \(Self.unattached) AND file NOT IN (\(used))")

@@ -10,7 +10,7 @@ final class ShardTables {
     let cases: CaseTable
     let keys: KeyTable
     let contactKeys: KeyTable
-    var files: FileTable { FileTable(sql: sql) }
+    var files: AttachmentTable { AttachmentTable(sql: sql) }
     var timers: TimerTable { TimerTable(sql: sql) }
     var deliveries: DeliveryTable { DeliveryTable(sql: sql) }
     var history: ChangeTable { ChangeTable(sql: sql) }

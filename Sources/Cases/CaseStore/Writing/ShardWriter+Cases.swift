@@ -24,7 +24,7 @@ extension ShardWriter {
         }
         // Do not store this refusal under the idempotency key, so that a retry can succeed after
         // the file is uploaded again.
-        for file in command.files where try !files.isComplete(file) {
+        for file in command.attachments where try !files.isComplete(file) {
             return .answered(
                 .refused(.invalid(field: "files", reason: "one has expired: upload it again")),
                 remembered: false
@@ -59,12 +59,12 @@ extension ShardWriter {
         let time = memory.state.shardTime
         let newID = CaseID.next(after: memory.state.lastCaseID, at: time, in: shard)
         if command.shardCount > 0 { memory.state.shardCount = command.shardCount }
-        // A case that was just moved to another queue has no owner. Check its previous owner
+        // A case that was just moved to another queue has no assignee. Check its previous assignee
         // instead, who gets the case back if the move is undone.
-        let owner = stored?.record.owner ?? stored?.record.moved?.owner
-        let isOwnerGone = owner.map { memory.gone.contains($0) } ?? false
-        let facts = ShardFacts(
-            ownerIsGone: isOwnerGone,
+        let assignee = stored?.record.assignee ?? stored?.record.moved?.assignee
+        let isAssigneeGone = assignee.map { memory.gone.contains($0) } ?? false
+        let facts = ShardContext(
+            assigneeIsGone: isAssigneeGone,
             candidateIsGone: memory.gone.contains(command.candidate),
             service: memory.state.service,
             newNumber: memory.state.nextNumber(in: shard)
@@ -93,7 +93,7 @@ extension ShardWriter {
             if case .redact(let entry, let attachment, let words) = command.action, let stored {
                 return try redact(entry, attachment, words, command, on: stored, facts, &changes)
             }
-            if case .sendScheduledReply = command.action, let stored {
+            if case .sendNow = command.action, let stored {
                 return try sendScheduledReply(of: stored.record, command, &changes)
             }
             if case .split(let entry, let queue) = command.action {
@@ -142,7 +142,7 @@ extension ShardWriter {
         _ number: UInt64,
         of record: CaseRecord,
         _ command: CaseCommand,
-        defaultQueue: QueueFacts,
+        defaultQueue: QueueRef,
         _ changes: inout [FeedItem]
     ) throws(StoreError) -> Result<CaseReceipt, CaseRefusal> {
         let reader = ShardReader(db: sql.db)
@@ -168,7 +168,7 @@ extension ShardWriter {
         message.interaction?.raw =
             try reader.raw(of: record.id, entry: number, includeStaff: true) ?? []
         let queue = memory.state.service[record.queue]?.team.map {
-            QueueFacts(id: record.queue, team: $0)
+            QueueRef(id: record.queue, team: $0)
         }
         return try execute(
             command.creation(from: message, of: record, in: queue ?? defaultQueue),
@@ -193,7 +193,7 @@ extension ShardWriter {
         if memory.oldestFeedItem == nil { memory.oldestFeedItem = step.audit.at }
         // Record which files the case uses. A new case may have attachments even if the command
         // lists no files: a split copies them from another case.
-        if !command.files.isEmpty || stored == nil {
+        if !command.attachments.isEmpty || stored == nil {
             for file in step.events.flatMap({ $0.interaction?.attachments ?? [] }) {
                 try writeRows { tables throws(StoreError) in
                     try tables.files.use(file, in: step.record.id, at: step.audit.at)
@@ -292,7 +292,7 @@ extension ShardWriter {
         _ index: LogIndex,
         _ changes: inout [FeedItem]
     ) throws(StoreError) -> AppliedResult.Outcome {
-        let channel = scope.principal
+        let channel = scope.user
         let isNew = try claims.find(Claim.digest(key: contact.key, channel: channel)) == nil
         let claimed = try claim(contact.key, channel, contact.contentHash, index)
         // An event of a call may have claimed the call to join a case, and then have been
@@ -313,7 +313,7 @@ extension ShardWriter {
     /// key is already registered, returns the case recorded for it, if any.
     func claim(
         _ key: String,
-        _ channel: PrincipalID,
+        _ channel: UserID,
         _ contentHash: SHA256Digest,
         _ index: LogIndex
     ) throws(StoreError) -> ShardResult {
@@ -340,7 +340,7 @@ extension ShardWriter {
     /// that case and returns its ID.
     func recordClaim(
         _ key: String,
-        _ channel: PrincipalID,
+        _ channel: UserID,
         _ caseID: CaseID
     ) throws(StoreError) -> ShardResult {
         guard let (seq, claim) = try claims.find(Claim.digest(key: key, channel: channel)) else {

@@ -42,13 +42,13 @@ extension ShardWriter {
         case .erasePage(let epoch, let cutoff, let limit):
             guard admit(epoch) else { return .refused(.staleEpoch) }
             return try erasePage(closedBefore: cutoff, limit: limit, &changes)
-        case .ownerGone(let epoch, let principal, let limit):
+        case .assigneeGone(let epoch, let user, let limit):
             guard admit(epoch) else { return .refused(.staleEpoch) }
-            return try ownerGone(principal, limit: limit, &changes)
-        case .ownerBack(let epoch, let principal):
+            return try assigneeGone(user, limit: limit, &changes)
+        case .assigneeBack(let epoch, let user):
             guard admit(epoch) else { return .refused(.staleEpoch) }
-            if memory.gone.remove(principal) != nil {
-                try RemovedPrincipals(sql: sql).delete(principal)
+            if memory.gone.remove(user) != nil {
+                try RemovedUsers(sql: sql).delete(user)
             }
             return try answer(count: 0, more: false)
         case .offer(let epoch, let id, let agent, let reservation, let time):
@@ -56,7 +56,7 @@ extension ShardWriter {
             guard reservation > memory.state.reservationsEnded else {
                 return try answer(count: 0, more: false)
             }
-            let facts = AssignmentFacts(offerTime: time)
+            let facts = AssignmentContext(acceptTimeout: time)
             let isTheirs = try executeAsSystem(.assign(agent), on: id, assignment: facts, &changes)
             return try answer(count: isTheirs ? 1 : 0, more: false)
         case .endReservations(let epoch, let number):
@@ -74,7 +74,7 @@ extension ShardWriter {
             return try retryDeliveries(of: id, limit: limit)
         case .allowAutomatic(let address, let limit, let key):
             return try allowAutomatic(address, perHour: limit, key: key)
-        case .refuseMail(let key, let mail): return try refuse(mail, under: key)
+        case .rejectEmail(let key, let mail): return try refuse(mail, under: key)
         case .readMention(let id, let person, let number):
             let read = try load(id)?.record.readingMention(by: person, through: number)
             if let read { try amend(id) { _ in read } }
@@ -144,13 +144,13 @@ extension ShardWriter {
                     action = .holdReply(.mailboxUnread)
                 }
             }
-            let mail = record.mailFacts(
+            let mail = record.mailContext(
                 for: timer.kind,
                 incarnation: memory.state.epoch.incarnation
             )
             if try executeAsSystem(action, on: id, mail: mail, &changes) {
                 count += 1
-                try callForHelp(id, for: timer.kind, &changes)
+                try alertSupervisors(id, for: timer.kind, &changes)
             } else if isClosed(record.queue) {
                 // The timer's action was refused while the case's queue is closed for removal. Fire
                 // the timer again later.
@@ -206,7 +206,7 @@ extension ShardWriter {
 
     /// Alerts the supervisors that a case has just missed its deadline, if its queue is configured
     /// for such alerts.
-    private func callForHelp(
+    private func alertSupervisors(
         _ id: CaseID,
         for kind: CaseTimer.Kind,
         _ changes: inout [FeedItem]
@@ -214,9 +214,9 @@ extension ShardWriter {
         let goals: [CaseTimer.Kind: ServiceGoal] = [.answer: .answer, .solution: .solution]
         guard let goal = goals[kind], let record = try load(id)?.record,
             record.clock(goal)?.stage == .late,
-            memory.state.service[record.queue]?.callsForHelp == true
+            memory.state.service[record.queue]?.alertWhenOverdue == true
         else { return }
-        _ = try executeAsSystem(.callForHelp(HelpReason(late: goal)), on: id, &changes)
+        _ = try executeAsSystem(.supervisorAlert(AlertReason(late: goal)), on: id, &changes)
     }
 
     /// Stores new queue settings from the directory. If a queue now belongs to another team, its
@@ -313,22 +313,22 @@ extension ShardWriter {
         return try answer(count: count, more: count > 0 && more)
     }
 
-    /// Records that a principal was removed, and releases one page of their cases.
-    private func ownerGone(
-        _ principal: PrincipalID,
+    /// Records that a user was removed, and releases one page of their cases.
+    private func assigneeGone(
+        _ user: UserID,
         limit: UInt32,
         _ changes: inout [FeedItem]
     ) throws(StoreError) -> ShardResult {
         guard let limit = pageLimit(limit) else { return Self.badLimit }
-        if memory.gone.insert(principal).inserted {
-            try RemovedPrincipals(sql: sql).insert(principal)
+        if memory.gone.insert(user).inserted {
+            try RemovedUsers(sql: sql).insert(user)
         }
         var count: UInt32 = 0
-        for id in try cases.owned(by: principal, limit: limit)
+        for id in try cases.owned(by: user, limit: limit)
         where try executeAsSystem(.release(note: Self.releaseNote), on: id, &changes) {
             count += 1
         }
-        let more = try !cases.owned(by: principal, limit: 1).isEmpty
+        let more = try !cases.owned(by: user, limit: 1).isEmpty
         return try answer(count: count, more: count > 0 && more)
     }
 
@@ -355,7 +355,7 @@ extension ShardWriter {
         }
     }
 
-    private static let releaseNote = "The owner was removed from the directory."
+    private static let releaseNote = "The assignee was removed from the directory."
 
     /// Executes an action with the system as the actor. `salt` is for the audit hash. The default
     /// salt is predictable, so pass a random one if the action contains personal data.
@@ -363,11 +363,11 @@ extension ShardWriter {
         _ action: CaseAction,
         on id: CaseID,
         salt: [UInt8]? = nil,
-        assignment: AssignmentFacts? = nil,
-        mail: MailFacts? = nil,
+        assignment: AssignmentContext? = nil,
+        mail: MailContext? = nil,
         _ changes: inout [FeedItem]
     ) throws(StoreError) -> Bool {
-        let actor = Actor(id: PrincipalID(StoreLimits.systemName), role: .system)
+        let actor = Actor(id: UserID(StoreLimits.systemName), role: .system)
         let salt = salt ?? self.salt(for: id)
         let command = CaseCommand(
             actor: actor,

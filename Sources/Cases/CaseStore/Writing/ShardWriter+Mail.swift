@@ -20,7 +20,7 @@ extension ShardWriter {
             number += 1
             guard let mail = event.outgoingMail?.mail else { continue }
             for copy in 0...UInt32(mail.allCopies.count) {
-                let delivery = Delivery(
+                let delivery = OutboxRow(
                     caseID: step.record.id,
                     entry: number,
                     copy: copy,
@@ -113,13 +113,13 @@ extension ShardWriter {
     ) throws(StoreError) -> ShardResult {
         let now = memory.state.shardTime
         return try answer(
-            try AutomaticTable(sql: sql).take(address, key: key, at: now, limit: limit)
+            try AutomaticEmailTable(sql: sql).take(address, key: key, at: now, limit: limit)
         )
     }
 
     /// Records a refused incoming mail. A redelivered mail is recorded only once.
-    func refuse(_ mail: RefusedMailRecord, under key: String) throws(StoreError) -> ShardResult {
-        let isNew = try RefusedTable(sql: sql).add(
+    func refuse(_ mail: RejectedEmailRecord, under key: String) throws(StoreError) -> ShardResult {
+        let isNew = try RejectedEmailTable(sql: sql).add(
             mail,
             key: key,
             at: memory.state.shardTime,

@@ -21,7 +21,7 @@ extension ShardWriter {
     /// Applies the next entry, whose payload encodes `stamped`.
     /// - Returns: nil, with nothing changed, if the result depends on the file.
     func applyInMemory(
-        _ entry: Entry,
+        _ entry: LogEntry,
         _ stamped: StampedShardCommand
     ) throws(StoreError) -> AppliedResult? {
         guard entry.index == memory.state.appliedIndex.next,
@@ -40,7 +40,8 @@ extension ShardWriter {
 
     private func needsFile(_ stamped: StampedShardCommand) -> Bool {
         guard case .onCase(let command, let scope) = stamped.command,
-            command.action.name.readsOnlyItsRecord, command.claim == nil, command.files.isEmpty,
+            command.action.name.readsOnlyItsRecord, command.claim == nil,
+            command.attachments.isEmpty,
             !Self.isContact(command, scope),
             stamped.command.clusterVersion <= memory.state.version,
             command.retention == nil || command.retention == memory.state.retention,
@@ -94,8 +95,8 @@ extension ActionName {
     /// True for the everyday actions, which change one case and read nothing but its record.
     fileprivate var readsOnlyItsRecord: Bool {
         switch self {
-        case .create, .createAsOwner, .comment, .note, .assign, .accept, .decline, .assignToMe,
-            .escalate, .park, .requestInfo, .waitForExternal, .resume, .proposeSolution,
+        case .create, .createAssigned, .reply, .note, .assign, .accept, .decline, .assignToMe,
+            .escalate, .park, .requestInfo, .waitOnThirdParty, .resume, .resolve,
             .acceptSolution, .rejectSolution, .reopen, .close, .transferToQueue, .transferToAgent,
             .reassign, .update, .addTag, .removeTag, .markRead:
             true

@@ -11,7 +11,7 @@ extension ShardWriter {
         _ words: WordPlaces?,
         _ command: CaseCommand,
         on stored: StoredCase,
-        _ facts: ShardFacts,
+        _ facts: ShardContext,
         _ changes: inout [FeedItem]
     ) throws(StoreError) -> Result<CaseReceipt, CaseRefusal> {
         let (id, time) = (stored.record.id, memory.state.shardTime)

@@ -38,9 +38,9 @@ final class ShardWriter {
     /// The writer's in-memory state.
     struct Memory {
         var state: ShardState
-        /// The principals removed from the directory. Use it only for lookups, because its
+        /// The users removed from the directory. Use it only for lookups, because its
         /// iteration order is random.
-        var gone: Set<PrincipalID>
+        var gone: Set<UserID>
         var oldestKey: Timestamp?
         var oldestFeedItem: Timestamp?
         /// The statistics accumulated since the transaction began.
@@ -80,7 +80,7 @@ final class ShardWriter {
     var timers: TimerTable { tables.timers }
     var deliveries: DeliveryTable { tables.deliveries }
     var history: ChangeTable { tables.history }
-    var files: FileTable { tables.files }
+    var files: AttachmentTable { tables.files }
 
     init(
         _ db: Database,
@@ -98,7 +98,7 @@ final class ShardWriter {
         state.nextDeliveryAt = try DeliveryTable(sql: sql).first()
         memory = Memory(
             state: state,
-            gone: try RemovedPrincipals(sql: sql).load(),
+            gone: try RemovedUsers(sql: sql).load(),
             oldestKey: try connectedTables.keys.oldest(),
             oldestFeedItem: try ChangeTable(sql: sql).time(after: state.feedFloor),
             statisticsMarks: try StatisticsMarks(loading: sql)
@@ -108,7 +108,7 @@ final class ShardWriter {
 
     /// Applies a batch. Entries that were already applied are skipped; the rest must follow without
     /// a gap.
-    func apply(_ batch: [Entry]) throws(StoreError) -> [AppliedResult] {
+    func apply(_ batch: [LogEntry]) throws(StoreError) -> [AppliedResult] {
         var results: [AppliedResult] = []
         results.reserveCapacity(batch.count)
         for write in takeDeferred() { try write(tables) }
@@ -130,8 +130,10 @@ final class ShardWriter {
         return results
     }
 
-    func apply(_ entry: Entry, _ stamped: StampedShardCommand?) throws(StoreError) -> AppliedResult
-    {
+    func apply(
+        _ entry: LogEntry,
+        _ stamped: StampedShardCommand?
+    ) throws(StoreError) -> AppliedResult {
         assert(entry.term >= memory.state.appliedTerm, "terms never fall along a log")
         memory.state.appliedIndex = entry.index
         memory.state.appliedTerm = entry.term
@@ -227,7 +229,7 @@ final class ShardWriter {
         keyFilter = nil
     }
 
-    private func decode(_ entry: Entry) throws(StoreError) -> StampedShardCommand {
+    private func decode(_ entry: LogEntry) throws(StoreError) -> StampedShardCommand {
         do {
             return try StampedShardCommand(decoding: entry.payload)
         } catch {

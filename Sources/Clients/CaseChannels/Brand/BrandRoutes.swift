@@ -28,7 +28,7 @@ extension ChannelRoutes {
     private func logo(at path: String) async -> Response {
         let logo: Logo
         do {
-            logo = try await client.help.logo(options: Self.reading)
+            logo = try await client.helpCenter.logo(options: Self.reading)
         } catch {
             return Response(status: .serviceUnavailable)
         }
@@ -36,7 +36,7 @@ extension ChannelRoutes {
         return Response(
             status: .ok,
             headers: [
-                .contentType: logo.mediaType,
+                .contentType: logo.contentType,
                 .cacheControl: path == logo.path ? Self.forEver : "no-cache",
             ],
             body: ResponseBody(byteBuffer: ByteBuffer(bytes: logo.content))

@@ -128,7 +128,7 @@ final class CallRelay: Sendable {
                 )
                 log.settle(
                     line,
-                    as: response.caseID.map { .filed($0, response.number) } ?? .ignored
+                    as: response.id.map { .filed($0, response.number) } ?? .ignored
                 )
                 return .success(response)
             } catch {

@@ -92,7 +92,7 @@ extension ChannelRoutes {
         guard let stored else {
             throw HTTPError(.serviceUnavailable, message: "the event is not stored yet: try again")
         }
-        return stored.caseID
+        return stored.id
     }
 
     /// Asks the cluster whose token this is. Returns also if the cluster can't tell in time: the
@@ -124,7 +124,7 @@ extension ChannelRoutes {
             _ = try await calls.client.directory.me(options: options)
         } catch {
             if error.kind == .wrongRole { return }
-            guard error.kind == .tooManyCalls else { throw error }
+            guard error.kind == .rateLimited else { throw error }
         }
         throw CaseClientError(
             code: .permissionDenied,

@@ -15,9 +15,11 @@ struct ChatFrame: Component {
     )
 
     let t: Language
-    let facts: WidgetFacts
+    let widgetInfo: WidgetInfo
 
-    private var company: String { facts.company.isEmpty ? t("Customer service") : facts.company }
+    private var company: String {
+        widgetInfo.company.isEmpty ? t("Customer service") : widgetInfo.company
+    }
     private var defaultGreeting: String { t("Hi! How can we help?") }
 
     var html: HTML {
@@ -25,18 +27,20 @@ struct ChatFrame: Component {
         <!doctype html><html lang="\(t.code)" data-pending="1"><head><meta charset="utf-8">\
         <meta name="viewport" content="width=device-width, initial-scale=1">\
         <meta name="robots" content="noindex"><title>\(t("Chat with us"))</title>\
-        \(Self.assets.links)\(facts.brand.styleLink)</head>\
+        \(Self.assets.links)\(widgetInfo.brand.styleLink)</head>\
         <body \(data)>\(header)\(conversation)\(footer)\(templates)</body></html>
         """
     }
 
     private var data: [HTML] {
         let values: KeyValuePairs = [
-            "widget": facts.name, "company": company,
-            "replies-now": facts.repliesNow ? "yes" : "",
-            "sends-email": facts.sendsEmail ? "yes" : "",
-            "ai-agent": facts.aiAgent ? "yes" : "", "has-articles": facts.hasArticles ? "yes" : "",
-            "line-bytes-max": "\(facts.lineBytesMax)", "file-bytes-max": "\(Attachment.bytesMax)",
+            "widget": widgetInfo.name, "company": company,
+            "replies-now": widgetInfo.repliesNow ? "yes" : "",
+            "sends-email": widgetInfo.sendsEmail ? "yes" : "",
+            "ai-agent": widgetInfo.aiAgent ? "yes" : "",
+            "has-articles": widgetInfo.hasArticles ? "yes" : "",
+            "line-bytes-max": "\(widgetInfo.messageBytesMax)",
+            "file-bytes-max": "\(Attachment.bytesMax)",
             "greeting": defaultGreeting,
             "you": t("You"),
             "offline": t("Reconnecting… Your messages are sent when the connection is back."),
@@ -74,8 +78,8 @@ struct ChatFrame: Component {
     }
 
     private var header: HTML {
-        let now: HTML? = facts.repliesNow ? #"<p id="now">\#(t("We reply now"))</p>"# : nil
-        let opening = facts.opensAt.map { time -> HTML in
+        let now: HTML? = widgetInfo.repliesNow ? #"<p id="now">\#(t("We reply now"))</p>"# : nil
+        let opening = widgetInfo.opensAt.map { time -> HTML in
             #"<time datetime="\#(time.formatted(.iso8601))"></time>"#
         }
         let later =
@@ -83,7 +87,7 @@ struct ChatFrame: Component {
             ?? "\(t("We reply as soon as we can"))"
         let program: HTML = #"<p id="ai">\#(t("Our AI agent replies first"))</p>"#
         return """
-            <header>\(facts.brand.logoImage(alt: ""))<span class="avatar" aria-hidden="true"></span>\
+            <header>\(widgetInfo.brand.logoImage(alt: ""))<span class="avatar" aria-hidden="true"></span>\
             <div><h1 translate="no">\(company)</h1>\(program)\(now)<p id="later">\(later)</p>\
             <p id="company" translate="no">\(company)</p></div>\
             \(button("close", t("Close the chat"), .close, "hidden"))</header>
@@ -91,7 +95,7 @@ struct ChatFrame: Component {
     }
 
     private var conversation: HTML {
-        let greeting = facts.greeting.isEmpty ? defaultGreeting : facts.greeting
+        let greeting = widgetInfo.greeting.isEmpty ? defaultGreeting : widgetInfo.greeting
         return """
             <main tabindex="0" aria-label="\(t("Conversation"))"><div id="thread">\
             <div id="greeting" class="line theirs"><span class="avatar" aria-hidden="true"></span><p class="bubble" dir="auto">\(greeting)</p></div>\
@@ -161,9 +165,9 @@ struct ChatFrame: Component {
 
     private var footer: HTML {
         let privacy: HTML? =
-            facts.privacyLink.isEmpty
+            widgetInfo.privacyLink.isEmpty
             ? nil
-            : #"<small id="privacy"><a href="\#(facts.privacyLink)" target="_blank" rel="noreferrer">\#(t("Privacy policy"))</a></small>"#
+            : #"<small id="privacy"><a href="\#(widgetInfo.privacyLink)" target="_blank" rel="noreferrer">\#(t("Privacy policy"))</a></small>"#
         return """
             <footer><p id="trouble" role="status"></p><p id="alert" role="alert"></p>\
             <div id="quick"><form id="helped" hidden><button name="solved" value="yes">\(t("That helped"))</button></form>\

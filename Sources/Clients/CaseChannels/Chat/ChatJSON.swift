@@ -49,23 +49,25 @@ struct ChatLineEvent: ChatEvent {
     var offered: [ChatArticle] = []
 
     /// Nil for an entry that is no message.
-    init?(_ entry: CaseEntry) {
-        guard [.created, .comment].contains(entry.kind),
+    init?(_ entry: Entry) {
+        guard [.created, .reply].contains(entry.kind),
             !entry.text.isEmpty || !entry.attachments.isEmpty
         else { return nil }
-        (number, version, at, text) = (entry.number, entry.version, entry.atMs, entry.shownText)
+        (number, version, at, text) = (
+            entry.number, entry.version, entry.createdAtMs, entry.shownText
+        )
         mine = entry.role == .requester || entry.kind == .created
         isAI = entry.role == .aiAgent
-        isBuiltIn = entry.author.id == PrincipalID.assistant.rawValue
+        isBuiltIn = entry.author.id == UserID.assistant.rawValue
         name = mine ? "" : isBuiltIn ? "" : entry.author.name
         if isAI, !entry.isRedacted, let use = entry.articles {
-            article = use.article.map { ChatArticle(id: $0.id, title: $0.title) }
-            offered = use.offered.map { ChatArticle(id: $0.id, title: $0.title) }
+            article = use.article.map { ChatArticle(id: $0.slug, title: $0.title) }
+            offered = use.offered.map { ChatArticle(id: $0.slug, title: $0.title) }
         }
         html = mine ? "" : article == nil ? entry.html : ChatArticle.html(of: entry.text)
         files = entry.attachments.map {
-            let isPicture = $0.mediaType.hasPrefix("image/") && $0.byteCount <= Self.pictureBytesMax
-            return File(name: $0.fileName, bytes: $0.byteCount, isPicture: isPicture)
+            let isPicture = $0.contentType.hasPrefix("image/") && $0.size <= Self.pictureBytesMax
+            return File(name: $0.fileName, bytes: $0.size, isPicture: isPicture)
         }
     }
 }
@@ -102,7 +104,7 @@ struct ChatStateEvent: ChatEvent {
     let hasAddress: Bool
     /// True while the built-in AI agent has the chat.
     let isWithAI: Bool
-    /// True if the chat has an owner, or somebody is available to take it. Nil if unknown.
+    /// True if the chat has an assignee, or somebody is available to take it. Nil if unknown.
     var isStaffed: Bool?
     /// The visitor's possible actions, as in `Case.actions`.
     let actions: [String]
@@ -113,11 +115,11 @@ struct ChatStateEvent: ChatEvent {
         isMerged = record.isMerged
         hasFollowUp = record.links.contains { $0.kind == .followedUpBy }
         seenThrough = record.chat?.seenThrough ?? 0
-        hasAddress = record.chat?.hasAddress == true
-        isWithAI = !hasEnded && record.owner == PrincipalID.assistant.rawValue
-        isStaffed = record.owner.isEmpty ? nil : true
+        hasAddress = record.chat?.hasEmail == true
+        isWithAI = !hasEnded && record.assignee == UserID.assistant.rawValue
+        isStaffed = record.assignee.isEmpty ? nil : true
         // The chat asks once for each resolution.
-        actions = record.actions.filter { $0 != "submit_survey" || record.survey == nil }
+        actions = record.actions.filter { $0 != "rate" || record.satisfactionRating == nil }
     }
 }
 
@@ -133,7 +135,7 @@ struct ChatReceipt: Encodable {
     let signedAs: String
 
     init(_ receipt: VisitorReceipt) {
-        (self.case, version) = (receipt.caseIDText, receipt.version)
+        (self.case, version) = (receipt.idText, receipt.version)
         token = receipt.token.isEmpty ? nil : receipt.token
         (suspended, signedAs) = (receipt.suspended, receipt.signedAs)
     }

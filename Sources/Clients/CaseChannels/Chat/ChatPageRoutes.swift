@@ -17,12 +17,15 @@ extension ChannelRoutes {
         page(router, "chat/:widget/frame") { t, facts in
             let ancestors = (["'self'"] + facts.sites).joined(separator: " ")
             return (
-                ChatFrame(t: t, facts: facts).html,
+                ChatFrame(t: t, widgetInfo: facts).html,
                 "connect-src 'self'; img-src 'self' blob:; frame-ancestors \(ancestors)"
             )
         }
         page(router, "chat/:widget") { t, facts in
-            (ChatTrialPage(t: t, facts: facts).html, "frame-src 'self'; frame-ancestors 'self'")
+            (
+                ChatTrialPage(t: t, widgetInfo: facts).html,
+                "frame-src 'self'; frame-ancestors 'self'"
+            )
         }
     }
 
@@ -46,7 +49,7 @@ extension ChannelRoutes {
     private func page(
         _ router: ChannelRouter,
         _ path: RouterPath,
-        _ render: @escaping @Sendable (Language, WidgetFacts) -> (HTML, String)
+        _ render: @escaping @Sendable (Language, WidgetInfo) -> (HTML, String)
     ) {
         router.get(path) { request, context in
             let widget = try context.parameters.require("widget")

@@ -32,10 +32,10 @@ struct ChatRefusal: Encodable {
             case _ where cause.field == "identity":
                 t("Your sign-in has expired. Reload the page, or send again to chat as a guest.")
             case .tooLong, .tooLarge: t("This is too long to send. Please shorten it.")
-            case .attachmentCapacityExceeded:
+            case .quotaExceeded:
                 t("There is no room for this attachment right now. Send your message without it.")
             case .wrongStatus, .alreadyDone: t("The conversation has moved on in the meantime.")
-            case .tooManyCalls: t("Too many requests. Wait a minute and try again.")
+            case .rateLimited: t("Too many requests. Wait a minute and try again.")
             default: t("That could not be sent. Please try again.")
             }
     }
@@ -43,14 +43,14 @@ struct ChatRefusal: Encodable {
     static func status(of error: CaseClientError, hasToken: Bool) -> HTTPResponse.Status {
         guard !error.outcomeUnknown else { return .serviceUnavailable }
         return switch error.code {
-        case _ where [.visitorLimit, .tooManyCalls].contains(error.kind): .tooManyRequests
+        case _ where [.visitorLimit, .rateLimited].contains(error.kind): .tooManyRequests
         case .unauthenticated: .unauthorized
         // A file can be missing too, and that must not end the chat.
         case .notFound: hasToken && error.field != "index" ? .unauthorized : .notFound
         case .permissionDenied: .forbidden
         case .invalidArgument: .badRequest
         case .aborted, .failedPrecondition, .alreadyExists: .conflict
-        case _ where error.refused || error.kind == .attachmentCapacityExceeded: .conflict
+        case _ where error.refused || error.kind == .quotaExceeded: .conflict
         default: .serviceUnavailable
         }
     }

@@ -42,7 +42,7 @@ extension ChannelRoutes {
             let form = try await chatForm(request)
             let person = ResumeChatRequest.with {
                 ($0.widget, $0.identity) = (path.get("widget") ?? "", form["identity"])
-                ($0.guestCase, $0.key) = (form["case"], form["key"])
+                ($0.guestCase, $0.guestKey) = (form["case"], form["key"])
             }
             let receipt = try await client.visitors.resume(person, options: .forVisitor())
             return try Response(json: ChatReceipt(receipt))
@@ -53,18 +53,24 @@ extension ChannelRoutes {
         }
         route(router, .post, "begin") { request, path in
             let form = try await chatForm(request)
-            let first = BeginRequest.with {
-                ($0.widget, $0.key, $0.text) = (path.get("widget") ?? "", form["key"], form["text"])
-                ($0.name, $0.address, $0.page) = (form["name"], form["address"], form["page"])
+            let first = StartRequest.with {
+                ($0.widget, $0.idempotencyKey, $0.text) = (
+                    path.get("widget") ?? "", form["key"], form["text"]
+                )
+                ($0.name, $0.email, $0.page) = (form["name"], form["address"], form["page"])
                 ($0.identity, $0.language) = (form["identity"], language(of: request).code)
             }
-            let receipt = try await client.visitors.begin(first, options: .forVisitor())
+            let receipt = try await client.visitors.start(first, options: .forVisitor())
             return try Response(json: ChatReceipt(receipt))
         }
         post(router, "lines") { visitor, form in
             let options = visitor.options(key: form["key"])
             return ChatReceipt(
-                try await client.visitors.send(form["text"], files: form.files, options: options)
+                try await client.visitors.send(
+                    form["text"],
+                    attachments: form.files,
+                    options: options
+                )
             )
         }
         route(router, .get, "events") { request, path in
@@ -83,9 +89,9 @@ extension ChannelRoutes {
 
     private func addAnswers(_ router: ChannelRouter) {
         let actions: [String: @Sendable (FormValues) -> CaseOperation] = [
-            "address": { form in .update(.with { $0.requesterAddress = form["address"] }) },
+            "address": { form in .update(.with { $0.requesterEmail = form["address"] }) },
             "answer": { $0["solved"] == "yes" ? .acceptSolution : .rejectSolution(reason: "") },
-            "rating": { .submitSurvey(rating: UInt8($0["rating"]) ?? 0, text: $0["text"]) },
+            "rating": { .rate(rating: UInt8($0["rating"]) ?? 0, text: $0["text"]) },
         ]
         for (path, action) in actions {
             post(router, path) { visitor, form in
@@ -101,13 +107,16 @@ extension ChannelRoutes {
         route(router, .post, "suggestions") { request, _ in
             let found = try await self.articles(matching: chatForm(request)["text"])
             let t = language(of: request)
-            let articles = found.articles.map { ChatArticle(id: $0.id, title: $0.title(t)) }
+            let articles = found.articles.map { ChatArticle(id: $0.slug, title: $0.title(t)) }
             return try Response(json: ["articles": articles])
         }
         route(router, .post, "article") { request, _ in
-            let found = try await client.help.read(chatForm(request)["id"], options: .forVisitor())
+            let found = try await client.helpCenter.read(
+                chatForm(request)["id"],
+                options: .forVisitor()
+            )
             let article = found.articles.first.map {
-                ChatArticle(id: $0.id, title: $0.title(language(of: request)), text: $0.text)
+                ChatArticle(id: $0.slug, title: $0.title(language(of: request)), text: $0.text)
             }
             return try Response(json: ["article": article])
         }
@@ -145,7 +154,7 @@ extension ChannelRoutes {
     ) async throws -> Response {
         let (caseID, options) = (visitor.caseID, visitor.options())
         let read = { @Sendable [client] (chunk: UInt32) in
-            try await client.cases.file(
+            try await client.cases.attachment(
                 caseID,
                 entry: entry,
                 attachment: attachment,
@@ -154,7 +163,7 @@ extension ChannelRoutes {
             )
         }
         let first = try await read(0)
-        let body = ResponseBody(contentLength: first.file.map { Int($0.byteCount) }) { writer in
+        let body = ResponseBody(contentLength: first.attachment.map { Int($0.size) }) { writer in
             var chunk = first
             for next in UInt32(1)... {
                 try await writer.write(ByteBuffer(bytes: chunk.content))

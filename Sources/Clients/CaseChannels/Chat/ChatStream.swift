@@ -48,10 +48,10 @@ struct ChatStream {
 
     private mutating func sendLines(_ writer: inout any ResponseBodyWriter) async throws {
         while true {
-            let page = try await client.cases.history(
+            let page = try await client.cases.listEntries(
                 visitor.caseID,
                 after: after,
-                wholeTexts: true,
+                includeQuoted: true,
                 options: visitor.options()
             )
             try await send(page.entries.compactMap(ChatLineEvent.init), &writer)

@@ -12,17 +12,18 @@ struct ChatTrialPage: Component {
     )
 
     let t: Language
-    let facts: WidgetFacts
+    let widgetInfo: WidgetInfo
 
     var html: HTML {
         // The query gets past the browser's cache, which may be older than the widget or the color.
-        let source = "/widget.js?\(facts.name)-\(facts.brand.color.dropFirst())"
+        let source = "/widget.js?\(widgetInfo.name)-\(widgetInfo.brand.color.dropFirst())"
         return Self.page(
             t,
-            title: facts.company.isEmpty ? t("Chat with us") : t("Chat with \(facts.company)"),
+            title: widgetInfo.company.isEmpty
+                ? t("Chat with us") : t("Chat with \(widgetInfo.company)"),
             """
             <p>\(t("Press the button in the corner to start a conversation."))</p>\
-            <script async src="\(source)" data-widget="\(facts.name)"></script>
+            <script async src="\(source)" data-widget="\(widgetInfo.name)"></script>
             """
         )
     }

@@ -131,7 +131,7 @@ struct WebFormMessage: Sendable {
     /// Puts the cluster's refusal beside its field, or above the form.
     mutating func reject(_ error: CaseClientError, _ t: Language) {
         switch (error.code, error.field) {
-        case _ where error.kind == .attachmentCapacityExceeded:
+        case _ where error.kind == .quotaExceeded:
             errors[.files] = t(
                 "There is no room for this attachment right now. Send your message without it."
             )
@@ -171,7 +171,7 @@ struct WebFormMessage: Sendable {
 
     /// The key comes from the content. So a double click, a reload or a retry at another node makes
     /// one case, also from a site's own form, which has no key to send.
-    func request(to widget: String, language: String, now: Date) -> BeginRequest {
+    func request(to widget: String, language: String, now: Date) -> StartRequest {
         let period = Int(now.timeIntervalSince1970 / Self.repeatSeconds)
         let fileMarks = files.flatMap { file in
             [
@@ -185,10 +185,10 @@ struct WebFormMessage: Sendable {
         let content = [widget, "\(period)", self[.email]] + texts + fileMarks
         return .with {
             ($0.widget, $0.form, $0.language) = (widget, true, language)
-            ($0.name, $0.address) = (self[.name], self[.email])
+            ($0.name, $0.email) = (self[.name], self[.email])
             ($0.subject, $0.text) = (self[.subject], self[.message])
             $0.honeypot = isHoneypot
-            $0.key = Hex.encode(
+            $0.idempotencyKey = Hex.encode(
                 SHA256Digest(hashing: Array(content.joined(separator: "\0").utf8)).bytes
             )
         }

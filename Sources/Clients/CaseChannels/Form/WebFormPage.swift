@@ -36,7 +36,7 @@ struct WebFormPage {
 
     let t: Language
     /// Has only the name if the cluster did not respond.
-    let widget: WidgetFacts
+    let widget: WidgetInfo
     /// True if a script has posted the form, and gets JSON instead of a page.
     var isForScript = false
 

@@ -165,7 +165,7 @@ extension ChannelRoutes {
     private func begin(_ message: WebFormMessage, on page: WebFormPage) async throws -> Response {
         var receipt: VisitorReceipt?
         do throws(CaseClientError) {
-            receipt = try await client.visitors.begin(
+            receipt = try await client.visitors.start(
                 message.request(to: page.widget.name, language: page.t.code, now: now()),
                 attaching: message.files.map { ($0.fileName ?? "", Array(buffer: $0.content)) },
                 options: .forVisitor()
@@ -174,7 +174,7 @@ extension ChannelRoutes {
             // The key stands for the content, so a key that is in use has stored this message.
             guard error.kind == .keyReused else { return try refuse(message, for: error, on: page) }
         }
-        let (id, isSuspended) = (receipt.map { "\($0.caseID)" }, receipt?.suspended == true)
+        let (id, isSuspended) = (receipt.map { "\($0.id)" }, receipt?.suspended == true)
         guard !page.isForScript else {
             let words = page.confirmation(isSuspended: isSuspended)
             let number = receipt?.number.rawValue
@@ -182,7 +182,7 @@ extension ChannelRoutes {
         }
         if page.widget.lists(message.next) { return .redirect(to: message.next) }
         let flag = isSuspended ? "&suspended=yes" : ""
-        let query = receipt.map { "?case=\($0.caseID)&number=\($0.number.digits)\(flag)" } ?? ""
+        let query = receipt.map { "?case=\($0.id)&number=\($0.number.digits)\(flag)" } ?? ""
         return .redirect(to: "\(page.path)/sent\(query)")
     }
 
@@ -214,7 +214,7 @@ extension Request {
     ///
     /// A program sends no `Origin`. A page with a strict referrer policy sends `null` and nothing
     /// else that names it, so only the limits hold those two back.
-    fileprivate func isAllowed(by widget: WidgetFacts) -> Bool {
+    fileprivate func isAllowed(by widget: WidgetInfo) -> Bool {
         guard let origin = headers[.origin], origin != "null" else { return true }
         let host = head.authority ?? ""
         return header("Sec-Fetch-Site") == "same-origin"
@@ -234,7 +234,7 @@ extension Request {
 extension Response {
     /// Lets the script of a page whose posts are taken read the response (CORS). The form reads no
     /// cookie, so a script that sends its credentials learns no more.
-    fileprivate func shared(with request: Request, by widget: WidgetFacts) -> Response {
+    fileprivate func shared(with request: Request, by widget: WidgetInfo) -> Response {
         guard let origin = request.headers[.origin], request.isAllowed(by: widget) else {
             return self
         }
@@ -246,7 +246,7 @@ extension Response {
     }
 }
 
-extension WidgetFacts {
+extension WidgetInfo {
     /// True if `url` is one of the widget's sites, or a page of one.
     fileprivate func lists(_ url: String) -> Bool {
         guard url.utf8.allSatisfy({ (0x21...0x7E).contains($0) }),

@@ -100,7 +100,7 @@ struct HelpPage {
             let excerpt: HTML? = article.excerpt.isEmpty ? nil : "<small>\(article.excerpt)</small>"
             return """
                 <li\(attributes(of: article))>\
-                <a href="\(HelpLink.path(of: article.id))"\(target)>\(article.title(t))</a>\(excerpt)</li>
+                <a href="\(HelpLink.path(of: article.slug))"\(target)>\(article.title(t))</a>\(excerpt)</li>
                 """
         }
     }

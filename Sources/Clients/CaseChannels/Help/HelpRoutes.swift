@@ -29,7 +29,7 @@ extension ChannelRoutes {
             let query = String(typed.prefix(HelpPage.queryLengthMax))
             return try await query.isEmpty
                 ? helpPage(request, { $0.list() }) {
-                    try await client.help.list(options: Self.reading)
+                    try await client.helpCenter.list(options: Self.reading)
                 }
                 : helpPage(request, { $0.results(for: query) }) {
                     try await articles(matching: query, limit: Self.resultsMax)
@@ -38,7 +38,7 @@ extension ChannelRoutes {
         router.get("help/:id") { request, context in
             let id = try context.parameters.require("id").utf8.prefix(Self.idBytesMax)
             return try await helpPage(request, { $0.article() }) {
-                try await client.help.read(
+                try await client.helpCenter.read(
                     String(decoding: id, as: UTF8.self),
                     options: Self.reading
                 )
@@ -52,7 +52,7 @@ extension ChannelRoutes {
         limit: UInt32 = 3
     ) async throws(CaseClientError) -> PublicArticles {
         let start = String(decoding: question.utf8.prefix(Self.questionBytesMax), as: UTF8.self)
-        return try await client.help.search(start, pageSize: limit, options: Self.reading)
+        return try await client.helpCenter.search(start, pageSize: limit, options: Self.reading)
     }
 
     private func helpPage(
@@ -68,7 +68,7 @@ extension ChannelRoutes {
             let t = accepted ?? .english
             let page = HelpPage(t: t, found: PublicArticles())
             var response =
-                error.kind == .tooManyCalls
+                error.kind == .rateLimited
                 ? page.failure(
                     t("Too many requests. Wait a minute and try again."),
                     status: .tooManyRequests

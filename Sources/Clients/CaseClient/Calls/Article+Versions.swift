@@ -5,6 +5,6 @@ extension Article {
     public mutating func restore(_ earlier: Article) {
         (title, text, language) = (earlier.title, earlier.text, earlier.language)
         questions = earlier.questions
-        isAutomatic = isAutomatic && !text.isEmpty
+        aiApproved = aiApproved && !text.isEmpty
     }
 }

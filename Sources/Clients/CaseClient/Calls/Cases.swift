@@ -10,7 +10,7 @@ extension CaseClient.Cases {
     ///   - caseID: the case.
     ///   - version: the case version that the caller last read; nil skips the check.
     ///   - options: key, deadline and token of this call.
-    /// - Returns: the case's version, status and owner after the action.
+    /// - Returns: the case's version, status and assignee after the action.
     /// - Throws: `staleVersion` with `currentVersion` if another caller changed the case first.
     @discardableResult
     public func execute(
@@ -36,11 +36,11 @@ extension CaseClient.Cases {
         for caseID: CaseID? = nil,
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> String {
-        let request = UploadRequest.with {
+        let request = UploadAttachmentRequest.with {
             ($0.caseID, $0.createKey) = (caseID, options.idempotencyKey ?? "")
             ($0.fileName, $0.content) = (name, .init(content))
         }
-        return try await client.read(CasesMethods.upload, request, options.slow).token
+        return try await client.read(CasesMethods.uploadAttachment, request, options.slow).token
     }
 
     /// Returns the id of the case that a person named, by its id or by its number. Only a number

@@ -18,12 +18,12 @@ extension CaseClient.Cases {
             let all = try await client.directory.queues(options: options)
             page.queues = .with { $0.queues = all }
         }
-        if isCut && query.principals || !page.principals.nextPageToken.isEmpty {
-            page.principals.principals = try await client.directory.principals(options: options)
+        if isCut && query.users || !page.users.nextPageToken.isEmpty {
+            page.users.users = try await client.directory.users(options: options)
         }
         guard let record = page.opened else { return page }
         if isCut && !query.isUpdate || !page.replies.nextPageToken.isEmpty {
-            page.replies.replies = try await client.directory.replies(options: options)
+            page.replies.savedReplies = try await client.directory.savedReplies(options: options)
         }
         if isCut || !page.history.nextPageToken.isEmpty {
             let older = record.entryCount - min(record.entryCount, query.entries)
@@ -35,7 +35,7 @@ extension CaseClient.Cases {
         if isCut {
             let filter = ListRequest.with {
                 ($0.requester, $0.pageSize) = (
-                    record.requester.principal.rawValue, query.customersCases
+                    record.requester.identity.rawValue, query.customersCases
                 )
             }
             page.customersCases = try await list(filter, options: options)

@@ -3,7 +3,7 @@ import Primitives
 import RPC
 
 /// The result of a read, with a bound on its staleness.
-public struct Aged<Value: Sendable>: Sendable {
+public struct StaleResult<Value: Sendable>: Sendable {
     /// The value that was read.
     public var value: Value
     /// The time since the responding node was last up to date with the shard's leader. Writes
@@ -30,7 +30,7 @@ extension CaseClient.Cases {
         _ caseID: CaseID,
         ageMax: Duration? = nil,
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> Aged<Case> {
+    ) async throws(CaseClientError) -> StaleResult<Case> {
         var request = GetRequest()
         request.caseID = caseID
         return try await stale(CasesMethods.get, request, ageMax, options)
@@ -41,26 +41,26 @@ extension CaseClient.Cases {
         _ query: ListRequest = ListRequest(),
         ageMax: Duration? = nil,
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> Aged<ListResponse> {
+    ) async throws(CaseClientError) -> StaleResult<ListResponse> {
         try await stale(CasesMethods.list, query, ageMax, options)
     }
 
     /// Reads one page of history entries after `number`. `pageSize` is at most 500, and zero
     /// selects 100.
-    public func historyStale(
+    public func listEntriesStale(
         _ caseID: CaseID,
         after number: UInt64 = 0,
         pageSize: UInt32 = 0,
         wholeTexts: Bool = false,
         ageMax: Duration? = nil,
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> Aged<HistoryResponse> {
-        var request = HistoryRequest()
+    ) async throws(CaseClientError) -> StaleResult<ListEntriesResponse> {
+        var request = ListEntriesRequest()
         request.caseID = caseID
         request.afterEntry = number
         request.pageSize = pageSize
-        request.wholeTexts = wholeTexts
-        return try await stale(CasesMethods.history, request, ageMax, options)
+        request.includeQuoted = wholeTexts
+        return try await stale(CasesMethods.listEntries, request, ageMax, options)
     }
 
     private func stale<In: CallMessage, Out: CallMessage>(
@@ -68,14 +68,14 @@ extension CaseClient.Cases {
         _ request: In,
         _ ageMax: Duration?,
         _ options: CaseCallOptions
-    ) async throws(CaseClientError) -> Aged<Out> {
+    ) async throws(CaseClientError) -> StaleResult<Out> {
         let encoded = EncodedRequest(method, request, isRead: true)
         let answer = try await client.call(encoded, options, staleness: StaleReads.request)
         let age = StaleReads.age(answer.trailers)
         if let ageMax, age > ageMax {
-            return Aged(value: try await client.read(method, request, options), age: .zero)
+            return StaleResult(value: try await client.read(method, request, options), age: .zero)
         }
-        return Aged(value: try CaseClient.decode(answer.message), age: age)
+        return StaleResult(value: try CaseClient.decode(answer.message), age: age)
     }
 }
 

@@ -8,7 +8,7 @@ extension CaseClient.Directory {
     /// Issues a token. The cluster returns a secret only once, so a token whose response was lost
     /// is revoked, and another one is issued.
     /// - Parameters:
-    ///   - principal: The token's owner.
+    ///   - user: The token's assignee.
     ///   - name: Tells people the token's use, such as `CRM`.
     ///   - lifetime: For example 30d or 12h. Empty means unlimited, or 7d with `signsInOnce`.
     ///   - signsInOnce: If true, the token is valid only for a single sign-in to the desk.
@@ -17,14 +17,14 @@ extension CaseClient.Directory {
     /// - Returns: The token's ID, secret and expiry.
     /// - Throws: The cluster's refusal, or `unavailable` if every response was lost.
     public func issueToken(
-        for principal: String,
+        for user: String,
         name: String = "",
         lifetime: String = "",
         signsInOnce: Bool = false,
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> IssueTokenResponse {
         let request = IssueTokenRequest.with {
-            ($0.principal, $0.lifetime, $0.signsInOnce) = (principal, lifetime, signsInOnce)
+            ($0.user, $0.lifetime, $0.singleUse) = (user, lifetime, signsInOnce)
             $0.name = name
         }
         for _ in 0..<Self.issuesMax {

@@ -11,8 +11,8 @@ extension CaseClient.Visitors {
     ///   - options: deadline of each call.
     /// - Returns: the case, and for a chat the visitor's token.
     /// - Throws: as ``begin(_:options:)`` does, and `attachmentCapacityExceeded`.
-    public func begin(
-        _ request: BeginRequest,
+    public func start(
+        _ request: StartRequest,
         attaching files: [(name: String, content: [UInt8])],
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> VisitorReceipt {
@@ -25,13 +25,13 @@ extension CaseClient.Visitors {
                 options
             )
             .token
-            uploading.idempotencyKey = BeginRequest.createKey
+            uploading.idempotencyKey = StartRequest.createKey
             for (name, content) in files {
-                request.files.append(
+                request.attachments.append(
                     try await client.cases.upload(content, named: name, options: uploading)
                 )
             }
         }
-        return try await begin(request, options: options)
+        return try await start(request, options: options)
     }
 }

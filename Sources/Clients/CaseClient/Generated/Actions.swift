@@ -12,27 +12,27 @@ import Foundation
 extension CaseOperation {
     /// Reply to the customer.
     ///
-    /// If no person has accepted the case, you become its owner, even above your case limit. A reply
+    /// If no person has accepted the case, you become its assignee, even above your case limit. A reply
     /// sets the case to pending, unless the queue or the reply says to keep it open. The email also
     /// goes to everyone on the customer's Cc list. An integration's reply leaves in the company's name,
     /// changes neither status nor assignee, and is no first response.
-    public static func comment(_ text: String, fromCustomer: Bool = false) -> CaseOperation {
-        CaseOperation(.comment(.with {
+    public static func reply(_ text: String, fromCustomer: Bool = false) -> CaseOperation {
+        CaseOperation(.reply(.with {
             $0.text = text
             $0.fromCustomer = fromCustomer
         }))
     }
 
     /// Send the scheduled reply now, as your own.
-    public static func sendScheduledReply(entry: UInt64 = 0) -> CaseOperation {
-        CaseOperation(.sendScheduledReply(.with {
+    public static func sendNow(entry: UInt64 = 0) -> CaseOperation {
+        CaseOperation(.sendNow(.with {
             $0.entry = entry
         }))
     }
 
     /// Cancel the scheduled reply; it stays on the case as a draft.
-    public static func cancelScheduledReply(entry: UInt64 = 0, discard: Bool = false) -> CaseOperation {
-        CaseOperation(.cancelScheduledReply(.with {
+    public static func cancelSend(entry: UInt64 = 0, discard: Bool = false) -> CaseOperation {
+        CaseOperation(.cancelSend(.with {
             $0.entry = entry
             $0.discard = discard
         }))
@@ -76,8 +76,8 @@ extension CaseOperation {
     }
 
     /// As the customer, rate a resolved or closed case. The rating can be changed until the case closes.
-    public static func submitSurvey(rating: UInt8, text: String = "") -> CaseOperation {
-        CaseOperation(.submitSurvey(.init(rating: rating, text: text)))
+    public static func rate(rating: UInt8, text: String = "") -> CaseOperation {
+        CaseOperation(.rate(.init(rating: rating, text: text)))
     }
 
     /// Assign a case to an agent.
@@ -113,7 +113,7 @@ extension CaseOperation {
 
     /// Transfer a case to another queue, with the status new.
     ///
-    /// `take-back` can undo the transfer within ten minutes, unless work on the case has begun.
+    /// `undo-transfer` can undo the transfer within ten minutes, unless work on the case has begun.
     public static func transfer(toQueue queue: String, reason: String = "") -> CaseOperation {
         CaseOperation(.transferToQueue(.with {
             $0.queue = queue
@@ -141,12 +141,12 @@ extension CaseOperation {
 
     /// Undo your transfer of a case to another queue.
     ///
-    /// The case gets its status and owner back. Works for ten minutes, unless work on the case has
+    /// The case gets its status and assignee back. Works for ten minutes, unless work on the case has
     /// begun.
-    public static let takeBack = CaseOperation(.takeBack(.init()))
+    public static let undoTransfer = CaseOperation(.undoTransfer(.init()))
 
     /// As a supervisor, dismiss a case's supervisor alert.
-    public static let helped = CaseOperation(.helped(.init()))
+    public static let dismissAlert = CaseOperation(.dismissAlert(.init()))
 
     /// Put a case on hold for an internal reason.
     public static func park(reason: String = "", until: Date? = nil) -> CaseOperation {
@@ -157,8 +157,8 @@ extension CaseOperation {
     }
 
     /// Wait for a third party.
-    public static func waitForExternal(party: String, reason: String = "") -> CaseOperation {
-        CaseOperation(.waitForExternal(.with {
+    public static func waitOnThirdParty(party: String, reason: String = "") -> CaseOperation {
+        CaseOperation(.waitOnThirdParty(.with {
             $0.party = party
             $0.reason = reason
         }))
@@ -169,10 +169,10 @@ extension CaseOperation {
 
     /// Resolve a case; the customer can object during the reopen window.
     ///
-    /// Without a message nothing is sent. If no person has accepted the case, you become its owner,
+    /// Without a message nothing is sent. If no person has accepted the case, you become its assignee,
     /// even above your case limit.
-    public static func proposeSolution(note: String = "", message: String = "") -> CaseOperation {
-        CaseOperation(.proposeSolution(.with {
+    public static func resolve(note: String = "", message: String = "") -> CaseOperation {
+        CaseOperation(.resolve(.with {
             $0.note = note
             $0.message = message
         }))
@@ -202,7 +202,7 @@ extension CaseOperation {
     /// Mark the customer's comment on an accepted solution as read.
     public static let markRead = CaseOperation(.markRead(.init()))
 
-    /// Reopen a resolved case; it returns to its owner.
+    /// Reopen a resolved case; it returns to its assignee.
     public static func reopen(reason: String = "") -> CaseOperation {
         CaseOperation(.reopen(.with {
             $0.reason = reason
@@ -240,7 +240,7 @@ extension CaseOperation {
 
     /// As a supervisor, restore a case from the trash.
     ///
-    /// If its owner has left meanwhile, the case waits in its queue. Restoring spam unblocks its
+    /// If its assignee has left meanwhile, the case waits in its queue. Restoring spam unblocks its
     /// sender's address or number, but not a domain.
     public static let restore = CaseOperation(.restore(.init()))
 
@@ -283,10 +283,10 @@ extension CaseOperation {
     }
 
     /// Link a case to another one.
-    public static func link(_ kind: LinkKind, to caseID: CaseID) -> CaseOperation {
+    public static func link(_ kind: LinkKind, to id: CaseID) -> CaseOperation {
         CaseOperation(.link(.with {
             $0.kind = kind
-            $0.caseID = caseID
+            $0.id = id
         }))
     }
 
@@ -296,8 +296,8 @@ extension CaseOperation {
     /// case's status. Participants also get a copy of each reply. Email from a `machine` is stored as
     /// notes. `other` clears the role. The role applies to the case and its follow-ups, and gives no
     /// access.
-    public static func markSender(_ address: String, as kind: SenderKind) -> CaseOperation {
-        CaseOperation(.markSender(.init(address: address, kind: kind)))
+    public static func markSender(_ email: String, as kind: SenderKind) -> CaseOperation {
+        CaseOperation(.markSender(.init(email: email, kind: kind)))
     }
 
     /// Create a new, linked case from one incoming message.
@@ -322,24 +322,24 @@ extension CaseOperation {
 
     /// Open a merged case again.
     ///
-    /// It returns to its owner, or else to its queue. An archived case gets a follow-up, to which the
+    /// It returns to its assignee, or else to its queue. An archived case gets a follow-up, to which the
     /// result refers. Messages that came meanwhile stay on the other case, and can be split off.
     public static let undoMerge = CaseOperation(.undoMerge(.init()))
 
     /// As a reviewer or supervisor, rate a case and add remarks. The customer sees neither.
-    public static func review(mark: UInt32, remarks: String = "") -> CaseOperation {
-        CaseOperation(.review(.init(mark: mark, remarks: remarks)))
+    public static func review(rating: UInt32, comment: String = "") -> CaseOperation {
+        CaseOperation(.review(.init(rating: rating, comment: comment)))
     }
 
     /// The action of this name, with its fields read from a form; nil for an unknown name.
     package init?(named name: String, _ value: (_ field: String) -> String) {
         switch name {
-        case "comment":
-            self = .comment(value("text"), fromCustomer: !value("from_customer").isEmpty)
-        case "send-scheduled-reply":
-            self = .sendScheduledReply(entry: UInt64(value("entry")) ?? 0)
-        case "cancel-scheduled-reply":
-            self = .cancelScheduledReply(entry: UInt64(value("entry")) ?? 0, discard: !value("discard").isEmpty)
+        case "reply":
+            self = .reply(value("text"), fromCustomer: !value("from_customer").isEmpty)
+        case "send-now":
+            self = .sendNow(entry: UInt64(value("entry")) ?? 0)
+        case "cancel-send":
+            self = .cancelSend(entry: UInt64(value("entry")) ?? 0, discard: !value("discard").isEmpty)
         case "note":
             self = .note(value("text"))
         case "draft":
@@ -348,8 +348,8 @@ extension CaseOperation {
             self = .requestInfo(value("text"))
         case "forward":
             self = .forward(to: value("to"), text: value("text"), entry: UInt64(value("entry")) ?? 0)
-        case "submit-survey":
-            self = .submitSurvey(rating: UInt8(value("rating")) ?? 0, text: value("text"))
+        case "rate":
+            self = .rate(rating: UInt8(value("rating")) ?? 0, text: value("text"))
         case "assign":
             self = .assign(to: value("agent"), reason: value("reason"))
         case "accept":
@@ -364,18 +364,18 @@ extension CaseOperation {
             self = .transfer(toAgent: value("agent"), reason: value("reason"))
         case "reassign":
             self = .reassign(to: value("agent"), reason: value("reason"))
-        case "take-back":
-            self = .takeBack
-        case "helped":
-            self = .helped
+        case "undo-transfer":
+            self = .undoTransfer
+        case "dismiss-alert":
+            self = .dismissAlert
         case "park":
             self = .park(reason: value("reason"), until: .init(milliseconds: Int64(value("until")) ?? 0))
-        case "wait-for-external":
-            self = .waitForExternal(party: value("party"), reason: value("reason"))
+        case "wait-on-third-party":
+            self = .waitOnThirdParty(party: value("party"), reason: value("reason"))
         case "resume":
             self = .resume
-        case "propose-solution":
-            self = .proposeSolution(note: value("note"), message: value("message"))
+        case "resolve":
+            self = .resolve(note: value("note"), message: value("message"))
         case "no-reply-needed":
             self = .noReplyNeeded
         case "accept-solution":
@@ -406,11 +406,11 @@ extension CaseOperation {
             self = .removeTag(value("tag"))
         case "link":
             guard let kind = LinkKind(label: value("kind")) else { return nil }
-            guard let caseID = CaseID(value("case_id")) else { return nil }
-            self = .link(kind, to: caseID)
+            guard let id = CaseID(value("id")) else { return nil }
+            self = .link(kind, to: id)
         case "mark-sender":
             guard let kind = SenderKind(label: value("kind")) else { return nil }
-            self = .markSender(value("address"), as: kind)
+            self = .markSender(value("email"), as: kind)
         case "split":
             self = .split(entry: UInt64(value("entry")) ?? 0)
         case "merge":
@@ -419,7 +419,7 @@ extension CaseOperation {
         case "undo-merge":
             self = .undoMerge
         case "review":
-            self = .review(mark: UInt32(value("mark")) ?? 0, remarks: value("remarks"))
+            self = .review(rating: UInt32(value("rating")) ?? 0, comment: value("comment"))
         default: return nil
         }
     }

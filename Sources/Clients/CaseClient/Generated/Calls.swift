@@ -101,22 +101,22 @@ extension CaseClient {
     public struct Directory: Sendable {
         let client: CaseClient
 
-        /// Adds or replaces a principal.
+        /// Adds or replaces a user.
         /// - Parameters:
-        ///   - principal: The complete principal.
+        ///   - user: The complete user.
         ///   - condition: A precondition, such as that the name is free.
-        ///   - renameFrom: The principal's present name. It must exist, and can't get another name, because cases refer to
+        ///   - renameFrom: The user's present name. It must exist, and can't get another name, because cases refer to
         ///     it. Change `display_name` instead.
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: The directory's version after the change.
         @discardableResult
         public func put(
-            _ principal: Principal,
+            _ user: User,
             if condition: DirectoryCondition = .always,
             renaming renameFrom: String = "",
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> UInt64 {
-            try await client.command(DirectoryMethods.putPrincipal, .with { $0.principal = principal; $0.renameFrom = renameFrom; ($0.createOnly, $0.directoryVersion) = condition.fields }, options).directoryVersion
+            try await client.command(DirectoryMethods.putUser, .with { $0.user = user; $0.renameFrom = renameFrom; ($0.createOnly, $0.directoryVersion) = condition.fields }, options).directoryVersion
         }
 
         /// Removes a person or program from the directory. Their tokens become invalid, and they no longer
@@ -126,31 +126,31 @@ extension CaseClient {
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: The directory's version after the change.
         @discardableResult
-        public func removePrincipal(
+        public func removeUser(
             _ name: String,
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> UInt64 {
-            try await client.command(DirectoryMethods.removePrincipal, .with { $0.name = name }, options).directoryVersion
+            try await client.command(DirectoryMethods.removeUser, .with { $0.name = name }, options).directoryVersion
         }
 
-        /// Lists principals.
+        /// Lists users.
         ///
         /// Reads all pages.
         /// - Parameters:
         ///   - name: Lists only the item with exactly this name: a mailbox's is its address, and a token's its ID.
         ///   - options: The deadline and token of each call.
         /// - Returns: Sorted by name.
-        public func principals(
+        public func users(
             named name: String = "",
             options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> [Principal] {
-            try await PagedList<Principal>(client, DirectoryMethods.listPrincipals, .with { $0.name = name; $0.pageSize = 500 }, options, items: { $0.principals }).collect()
+        ) async throws(CaseClientError) -> [User] {
+            try await PagedList<User>(client, DirectoryMethods.listUsers, .with { $0.name = name; $0.pageSize = 500 }, options, items: { $0.users }).collect()
         }
 
         /// Sets whether an agent accepts new cases. The caller must be that agent or a supervisor.
         /// - Parameters:
         ///   - presence: The new presence. Required.
-        ///   - name: The principal's name. "me" or empty means the caller.
+        ///   - name: The user's name. "me" or empty means the caller.
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: The directory's version after the change.
         @discardableResult
@@ -182,19 +182,19 @@ extension CaseClient {
         ///   - caseID: The case on which the caller is typing, or empty. For the next 10 minutes, the case is not
         ///     taken from the caller for being absent, even if they close the web UI.
         ///   - options: The deadline and token of this call.
-        public func stay(
+        public func heartbeat(
             typingOn caseID: CaseID? = nil,
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) {
-            _ = try await client.read(DirectoryMethods.here, .with { $0.caseID = caseID }, options)
+            _ = try await client.read(DirectoryMethods.heartbeat, .with { $0.caseID = caseID }, options)
         }
 
-        /// Returns the principal that owns the call's token.
+        /// Returns the user that owns the call's token.
         /// - Parameters:
         ///   - options: The deadline and token of this call.
         public func me(
             options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> Principal {
+        ) async throws(CaseClientError) -> User {
             try await client.read(DirectoryMethods.me, .init(), options)
         }
 
@@ -290,7 +290,7 @@ extension CaseClient {
 
         /// Adds, replaces or renames a saved reply or macro. Supervisors may also call this.
         /// - Parameters:
-        ///   - reply: The complete saved reply.
+        ///   - savedReply: The complete saved reply.
         ///   - condition: A precondition, such as that the name is free.
         ///   - renameFrom: The saved reply's present name, to rename it. It must exist, and the new name must be free.
         ///     Triggers that send it follow.
@@ -298,12 +298,12 @@ extension CaseClient {
         /// - Returns: The directory's version after the change.
         @discardableResult
         public func put(
-            _ reply: SavedReply,
+            _ savedReply: SavedReply,
             if condition: DirectoryCondition = .always,
             renaming renameFrom: String = "",
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> UInt64 {
-            try await client.command(DirectoryMethods.putSavedReply, .with { $0.reply = reply; $0.renameFrom = renameFrom; ($0.createOnly, $0.directoryVersion) = condition.fields }, options).directoryVersion
+            try await client.command(DirectoryMethods.putSavedReply, .with { $0.savedReply = savedReply; $0.renameFrom = renameFrom; ($0.createOnly, $0.directoryVersion) = condition.fields }, options).directoryVersion
         }
 
         /// Removes a saved reply that no trigger sends. Supervisors may also call this.
@@ -326,11 +326,11 @@ extension CaseClient {
         ///   - name: Lists only the item with exactly this name: a mailbox's is its address, and a token's its ID.
         ///   - options: The deadline and token of each call.
         /// - Returns: Sorted by name.
-        public func replies(
+        public func savedReplies(
             named name: String = "",
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> [SavedReply] {
-            try await PagedList<SavedReply>(client, DirectoryMethods.listSavedReplies, .with { $0.name = name; $0.pageSize = 500 }, options, items: { $0.replies }).collect()
+            try await PagedList<SavedReply>(client, DirectoryMethods.listSavedReplies, .with { $0.name = name; $0.pageSize = 500 }, options, items: { $0.savedReplies }).collect()
         }
 
         /// Adds, replaces or renames a saved view. Staff keep their own views, and supervisors also the
@@ -539,10 +539,10 @@ extension CaseClient {
         /// Returns each agent's case load and the waiting cases. All staff and admins may call this.
         /// - Parameters:
         ///   - options: The deadline and token of this call.
-        public func board(
+        public func dashboard(
             options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> BoardResponse {
-            try await client.read(DirectoryMethods.board, .init(), options)
+        ) async throws(CaseClientError) -> Dashboard {
+            try await client.read(DirectoryMethods.getDashboard, .init(), options)
         }
 
         /// Revokes a token and the sessions that were started with it.
@@ -568,7 +568,7 @@ extension CaseClient {
             _ = try await client.command(DirectoryMethods.rotateTokenKey, .init(), options)
         }
 
-        /// Starts a browser session for the principal whose token authenticates the call. This is the only
+        /// Starts a browser session for the user whose token authenticates the call. This is the only
         /// call that accepts a one-time sign-in token.
         /// - Parameters:
         ///   - options: The idempotency key, deadline and token of this call.
@@ -623,12 +623,12 @@ extension CaseClient {
         ///   - pageSize: The most changes on the page, from 1 to 500. The default is 100.
         ///   - pageToken: The `next_page_token` of the previous page.
         ///   - options: The deadline and token of this call.
-        public func changes(
+        public func listAuditLog(
             pageSize: UInt32 = 0,
             pageToken: String = "",
             options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> ChangesResponse {
-            try await client.read(DirectoryMethods.changes, .with { $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
+        ) async throws(CaseClientError) -> ListAuditLogResponse {
+            try await client.read(DirectoryMethods.listAuditLog, .with { $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
         }
 
         /// Lists changes to the directory and the settings, with their authors. Requires an admin.
@@ -639,24 +639,24 @@ extension CaseClient {
         /// - Returns: The changes.
         public func auditLog(
             options: CaseCallOptions = CaseCallOptions()
-        ) -> PagedList<DirectoryChange> {
-            PagedList<DirectoryChange>(client, DirectoryMethods.changes, .with { $0.pageSize = 500 }, options, items: { $0.changes })
+        ) -> PagedList<AuditEvent> {
+            PagedList<AuditEvent>(client, DirectoryMethods.listAuditLog, .with { $0.pageSize = 500 }, options, items: { $0.events })
         }
 
         /// Verifies the hash chain that protects the log of directory changes against tampering. Requires
         /// an admin.
         /// - Parameters:
         ///   - options: The deadline and token of this call.
-        public func verifyChanges(
+        public func verifyAuditLog(
             options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> VerifyChangesResponse {
-            try await client.read(DirectoryMethods.verifyChanges, .init(), options)
+        ) async throws(CaseClientError) -> VerifyAuditLogResponse {
+            try await client.read(DirectoryMethods.verifyAuditLog, .init(), options)
         }
 
         /// Restores a removed queue, team, saved reply or staff member with all of its data except tokens.
         /// Supervisors may restore saved replies.
         /// - Parameters:
-        ///   - subject: The kind of entry: "team", "queue", "reply", "widget", "field", "trigger" or "principal". Required. A
+        ///   - subject: The kind of entry: "team", "queue", "reply", "widget", "field", "trigger" or "user". Required. A
         ///     widget comes back without its signing key.
         ///   - name: The entry's name. Required.
         ///   - options: The idempotency key, deadline and token of this call.
@@ -747,14 +747,14 @@ extension CaseClient {
         /// Chooses which of the emails that were in the inbox at the first connection become cases.
         /// - Parameters:
         ///   - imports: See `Mailbox.imports`. Required.
-        ///   - address: The mailbox. Required.
+        ///   - email: The mailbox. Required.
         ///   - options: The deadline and token of this call.
-        public func importMail(
+        public func importEmails(
             _ imports: String,
-            from address: String,
+            from email: String,
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) {
-            _ = try await client.write(MailboxesMethods.chooseImports, .with { $0.imports = imports; $0.address = address }, options)
+            _ = try await client.write(MailboxesMethods.chooseImports, .with { $0.imports = imports; $0.email = email }, options)
         }
 
         /// Stops reading a mailbox and deletes its credentials. The mail address stays assigned to its
@@ -779,8 +779,8 @@ extension CaseClient {
         public func providers(
             named name: String = "",
             options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> [MailProvider] {
-            try await PagedList<MailProvider>(client, MailboxesMethods.listProviders, .with { $0.name = name; $0.pageSize = 500 }, options, items: { $0.providers }).collect()
+        ) async throws(CaseClientError) -> [EmailProvider] {
+            try await PagedList<EmailProvider>(client, MailboxesMethods.listProviders, .with { $0.name = name; $0.pageSize = 500 }, options, items: { $0.providers }).collect()
         }
 
         /// Adds, changes or renames an OAuth provider. Empty fields keep their values.
@@ -792,7 +792,7 @@ extension CaseClient {
         ///     mailboxes follow.
         ///   - options: The deadline and token of this call.
         public func put(
-            _ provider: MailProvider,
+            _ provider: EmailProvider,
             clientSecret: String = "",
             createOnly: Bool = false,
             renaming renameFrom: String = "",
@@ -816,18 +816,18 @@ extension CaseClient {
         /// Sends a test mail and returns the steps completed so far. Repeat the call on the same node
         /// until `done` is true.
         /// - Parameters:
-        ///   - address: The mailbox. Required.
+        ///   - email: The mailbox. Required.
         ///   - replyTo: The address to use as the customer of the resulting case. An agent's reply is sent there.
         ///     Required.
         ///   - key: Identifies this test. A call with a new key sends a new mail. Required.
         ///   - options: The deadline and token of this call.
         public func test(
-            _ address: String,
+            _ email: String,
             replyTo: String,
             key: String,
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> TestMailboxResponse {
-            try await client.read(MailboxesMethods.test, .with { $0.address = address; $0.replyTo = replyTo; $0.key = key }, options)
+            try await client.read(MailboxesMethods.test, .with { $0.email = email; $0.replyTo = replyTo; $0.key = key }, options)
         }
     }
 }
@@ -937,20 +937,20 @@ extension CaseClient {
         /// Finds customers by the beginnings of words in their name, company or addresses, or by a phone
         /// number.
         /// - Parameters:
-        ///   - words: The text that was typed, at most 256 bytes. Letter case and accents are ignored.
+        ///   - query: The text that was typed, at most 256 bytes. Letter case and accents are ignored.
         ///   - pageSize: The most customers on the page, from 1 to 50. The default is 10.
         ///   - pageToken: The `next_page_token` of the previous page.
         ///   - profilesOnly: If true, only profiles are searched, which is much cheaper. Otherwise the customers of the
         ///     cases that the caller may see fill the rest of the list.
         ///   - options: The deadline and token of this call.
-        public func find(
-            _ words: String,
+        public func search(
+            _ query: String,
             pageSize: UInt32 = 0,
             pageToken: String = "",
             profilesOnly: Bool = false,
             options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> FindCustomersResponse {
-            try await client.read(CustomersMethods.find, .with { $0.words = words; $0.pageSize = pageSize; $0.pageToken = pageToken; $0.profilesOnly = profilesOnly }, options)
+        ) async throws(CaseClientError) -> SearchCustomersResponse {
+            try await client.read(CustomersMethods.search, .with { $0.query = query; $0.pageSize = pageSize; $0.pageToken = pageToken; $0.profilesOnly = profilesOnly }, options)
         }
 
         /// Finds customers by the beginnings of words in their name, company or addresses, or by a phone
@@ -958,21 +958,21 @@ extension CaseClient {
         ///
         /// The sequence reads one page after the other, as it is iterated.
         /// - Parameters:
-        ///   - words: The text that was typed, at most 256 bytes. Letter case and accents are ignored.
+        ///   - query: The text that was typed, at most 256 bytes. Letter case and accents are ignored.
         ///   - options: The deadline and token of each call.
         /// - Returns: The customers, those with a profile first. All pages together have at most 200.
         public func matches(
-            _ words: String,
+            _ query: String,
             options: CaseCallOptions = CaseCallOptions()
         ) -> PagedList<Customer> {
-            PagedList<Customer>(client, CustomersMethods.find, .with { $0.words = words; $0.pageSize = 50 }, options, items: { $0.customers })
+            PagedList<Customer>(client, CustomersMethods.search, .with { $0.query = query; $0.pageSize = 50 }, options, items: { $0.customers })
         }
 
         /// Lists customers with or without a profile, by their newest case that the caller may see, newest
         /// first. A profile without such a case stands at the time of its creation. A reviewer gets only the
         /// customers of their teams' cases. With `updated_since` it lists the profiles that have changed.
         /// - Parameters:
-        ///   - words: If set, lists only the customers that match as in `Find`, unverified ones too. A search has one
+        ///   - query: If set, lists only the customers that match as in `Find`, unverified ones too. A search has one
         ///     page.
         ///   - updatedSince: If set, lists only the profiles that were created or changed at or after this time, the oldest
         ///     change first. It does not go with a search.
@@ -980,13 +980,13 @@ extension CaseClient {
         ///   - pageToken: The token from the previous page.
         ///   - options: The deadline and token of this call.
         public func list(
-            matching words: String = "",
+            matching query: String = "",
             updatedSince: Date? = nil,
             pageSize: UInt32 = 0,
             pageToken: String = "",
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> ListCustomersResponse {
-            try await client.read(CustomersMethods.list, .with { $0.words = words; $0.updatedSince = updatedSince; $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
+            try await client.read(CustomersMethods.list, .with { $0.query = query; $0.updatedSince = updatedSince; $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
         }
 
         /// Changes a profile. If the customer has none, the call creates it, also for somebody who has no
@@ -995,11 +995,11 @@ extension CaseClient {
         ///   - request: The request.
         ///   - options: The idempotency key, deadline and token of this call.
         @discardableResult
-        public func change(
-            _ request: ChangeCustomerRequest,
+        public func update(
+            _ request: UpdateCustomerRequest,
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> CustomerReceipt {
-            try await client.command(CustomersMethods.change, request, options)
+            try await client.command(CustomersMethods.update, request, options)
         }
 
         /// Makes one customer of two. The older profile gets the other's identities and notes, and its
@@ -1192,7 +1192,7 @@ extension CaseClient {
     /// The calls of the service `Cases`.
     public var cases: Cases { Cases(client: self) }
 
-    /// The case service. Every call needs `authorization: Bearer <token>`. If a principal repeats a
+    /// The case service. Every call needs `authorization: Bearer <token>`. If a user repeats a
     /// command with the same idempotency key, on any node, the command returns its original result and
     /// has no further effect.
     public struct Cases: Sendable {
@@ -1347,18 +1347,18 @@ extension CaseClient {
         ///   - afterEntry: Leaves out the entries up to this number.
         ///   - pageSize: The most entries on the page, from 1 to 500. The default is 100.
         ///   - pageToken: The `next_page_token` of the previous page.
-        ///   - wholeTexts: If true, returns the full text of mails. Otherwise quoted text is omitted, and each message
+        ///   - includeQuoted: If true, returns the full text of mails. Otherwise quoted text is omitted, and each message
         ///     reports the number of omitted lines.
         ///   - options: The deadline and token of this call.
-        public func history(
+        public func listEntries(
             _ caseID: CaseID,
             after afterEntry: UInt64 = 0,
             pageSize: UInt32 = 0,
             pageToken: String = "",
-            wholeTexts: Bool = false,
+            includeQuoted: Bool = false,
             options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> HistoryResponse {
-            try await client.read(CasesMethods.history, .with { $0.caseID = caseID; $0.afterEntry = afterEntry; $0.pageSize = pageSize; $0.pageToken = pageToken; $0.wholeTexts = wholeTexts }, options)
+        ) async throws(CaseClientError) -> ListEntriesResponse {
+            try await client.read(CasesMethods.listEntries, .with { $0.caseID = caseID; $0.afterEntry = afterEntry; $0.pageSize = pageSize; $0.pageToken = pageToken; $0.includeQuoted = includeQuoted }, options)
         }
 
         /// Reads a page of a case's history.
@@ -1367,17 +1367,17 @@ extension CaseClient {
         /// - Parameters:
         ///   - caseID: The case's ID or number. Required.
         ///   - afterEntry: Leaves out the entries up to this number.
-        ///   - wholeTexts: If true, returns the full text of mails. Otherwise quoted text is omitted, and each message
+        ///   - includeQuoted: If true, returns the full text of mails. Otherwise quoted text is omitted, and each message
         ///     reports the number of omitted lines.
         ///   - options: The deadline and token of each call.
         /// - Returns: The entries, sorted by number.
         public func entries(
             of caseID: CaseID,
             after afterEntry: UInt64 = 0,
-            wholeTexts: Bool = false,
+            includeQuoted: Bool = false,
             options: CaseCallOptions = CaseCallOptions()
-        ) -> PagedList<CaseEntry> {
-            PagedList<CaseEntry>(client, CasesMethods.history, .with { $0.caseID = caseID; $0.afterEntry = afterEntry; $0.wholeTexts = wholeTexts; $0.pageSize = 500 }, options, items: { $0.entries })
+        ) -> PagedList<Entry> {
+            PagedList<Entry>(client, CasesMethods.listEntries, .with { $0.caseID = caseID; $0.afterEntry = afterEntry; $0.includeQuoted = includeQuoted; $0.pageSize = 500 }, options, items: { $0.entries })
         }
 
         /// Reports that the caller is viewing a case. Returns the other staff who viewed it in the last
@@ -1390,7 +1390,7 @@ extension CaseClient {
             of caseID: CaseID,
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> [String] {
-            try await client.read(CasesMethods.look, .with { $0.caseID = caseID }, options).names
+            try await client.read(CasesMethods.view, .with { $0.caseID = caseID }, options).names
         }
 
         /// As a chat's visitor, reports the last history entry that was shown. Replies that were seen are
@@ -1422,16 +1422,16 @@ extension CaseClient {
         /// only.
         /// - Parameters:
         ///   - caseID: The case's ID or number. Required.
-        ///   - words: The beginning of a name, or of a word of a display name, in any letter case. At most 320 bytes.
+        ///   - query: The beginning of a name, or of a word of a display name, in any letter case. At most 320 bytes.
         ///     Empty matches everybody.
         ///   - options: The deadline and token of this call.
         /// - Returns: Sorted by name. Only `name`, `display_name` and `role` are set.
         public func mentionable(
             on caseID: CaseID,
-            matching words: String = "",
+            matching query: String = "",
             options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> [Principal] {
-            try await client.read(CasesMethods.mentionable, .with { $0.caseID = caseID; $0.words = words }, options).people
+        ) async throws(CaseClientError) -> [User] {
+            try await client.read(CasesMethods.mentionable, .with { $0.caseID = caseID; $0.query = query }, options).people
         }
 
         /// Takes a case out of the caller's list of mentions. The case gets no new version, and the call is
@@ -1466,11 +1466,11 @@ extension CaseClient {
         /// - Parameters:
         ///   - caseID: The case's ID or number. Required.
         ///   - options: The deadline and token of this call.
-        public func verify(
+        public func verifyAuditLog(
             _ caseID: CaseID,
             options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> VerifyResponse {
-            try await client.read(CasesMethods.verify, .with { $0.caseID = caseID }, options)
+        ) async throws(CaseClientError) -> VerifyCaseAuditLogResponse {
+            try await client.read(CasesMethods.verifyAuditLog, .with { $0.caseID = caseID }, options)
         }
 
         /// Reads the original, unparsed message of a history entry.
@@ -1479,12 +1479,12 @@ extension CaseClient {
         ///   - entry: The entry's number.
         ///   - options: The deadline and token of this call.
         /// - Returns: The message as received, at most 4 MiB.
-        public func raw(
+        public func originalEmail(
             _ caseID: CaseID,
             entry: UInt64,
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> [UInt8] {
-            try await client.read(CasesMethods.getRaw, .with { $0.caseID = caseID; $0.entry = entry }, options).raw
+            try await client.read(CasesMethods.getOriginalEmail, .with { $0.caseID = caseID; $0.entry = entry }, options).content
         }
 
         /// Reads one chunk of an attachment. Over HTTP, a GET of `Attachment.url` returns all of it.
@@ -1494,14 +1494,14 @@ extension CaseClient {
         ///   - attachment: The position among the entry's attachments, starting at 1.
         ///   - chunk: The chunk's number, starting at 0. Every chunk except the last is 1 MiB.
         ///   - options: The deadline and token of this call.
-        public func file(
+        public func attachment(
             _ caseID: CaseID,
             entry: UInt64,
             attachment: UInt32,
             chunk: UInt32 = 0,
             options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> GetFileResponse {
-            try await client.read(CasesMethods.getFile, .with { $0.caseID = caseID; $0.entry = entry; $0.attachment = attachment; $0.chunk = chunk }, options)
+        ) async throws(CaseClientError) -> GetAttachmentResponse {
+            try await client.read(CasesMethods.getAttachment, .with { $0.caseID = caseID; $0.entry = entry; $0.attachment = attachment; $0.chunk = chunk }, options)
         }
 
         /// Lists the mails to customers that await delivery. For supervisors and admins.
@@ -1509,12 +1509,12 @@ extension CaseClient {
         ///   - pageSize: The most emails on the page, from 1 to 500. The default is 100.
         ///   - pageToken: The `next_page_token` of the previous page.
         ///   - options: The deadline and token of this call.
-        public func mails(
+        public func listOutbox(
             pageSize: UInt32 = 0,
             pageToken: String = "",
             options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> MailsResponse {
-            try await client.read(CasesMethods.mails, .with { $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
+        ) async throws(CaseClientError) -> ListOutboxResponse {
+            try await client.read(CasesMethods.listOutbox, .with { $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
         }
 
         /// Lists the mails to customers that await delivery. For supervisors and admins.
@@ -1525,8 +1525,8 @@ extension CaseClient {
         /// - Returns: The mails that have waited longest, oldest first.
         public func outbox(
             options: CaseCallOptions = CaseCallOptions()
-        ) -> PagedList<PendingDelivery> {
-            PagedList<PendingDelivery>(client, CasesMethods.mails, .with { $0.pageSize = 500 }, options, items: { $0.mails })
+        ) -> PagedList<Delivery> {
+            PagedList<Delivery>(client, CasesMethods.listOutbox, .with { $0.pageSize = 500 }, options, items: { $0.emails })
         }
 
         /// Immediately retries mails whose last delivery attempt failed. For supervisors and admins.
@@ -1535,11 +1535,11 @@ extension CaseClient {
         ///   - options: The deadline and token of this call.
         /// - Returns: The number of mails being retried. They are sent as fast as the relay's rate limit allows.
         @discardableResult
-        public func retryMails(
+        public func retryOutbox(
             of caseID: CaseID? = nil,
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> UInt64 {
-            try await client.write(CasesMethods.retryMails, .with { $0.caseID = caseID }, options).count
+            try await client.write(CasesMethods.retryOutbox, .with { $0.caseID = caseID }, options).count
         }
 
         /// Composes an email as its recipient gets it, without sending it. Its links open nothing. For
@@ -1825,12 +1825,12 @@ extension CaseClient {
         ///   - pageSize: The most runs on the page, from 1 to 100. The default is 10.
         ///   - pageToken: The `next_page_token` of the previous page.
         ///   - options: The deadline and token of this call.
-        public func nights(
+        public func listArchiveRuns(
             pageSize: UInt32 = 0,
             pageToken: String = "",
             options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> NightsResponse {
-            try await client.read(ClusterMethods.nights, .with { $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
+        ) async throws(CaseClientError) -> ListArchiveRunsResponse {
+            try await client.read(ClusterMethods.listArchiveRuns, .with { $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
         }
 
         /// Lists past and upcoming nightly runs.
@@ -1841,8 +1841,8 @@ extension CaseClient {
         /// - Returns: The runs, newest first.
         public func archiveRuns(
             options: CaseCallOptions = CaseCallOptions()
-        ) -> PagedList<Night> {
-            PagedList<Night>(client, ClusterMethods.nights, .with { $0.pageSize = 100 }, options, items: { $0.nights })
+        ) -> PagedList<ArchiveRun> {
+            PagedList<ArchiveRun>(client, ClusterMethods.listArchiveRuns, .with { $0.pageSize = 100 }, options, items: { $0.runs })
         }
 
         /// Returns checksums of this node's replicas, for comparison with other nodes. Reads every row.
@@ -1933,18 +1933,18 @@ extension CaseClient {
         /// cluster time jumps immediately and all timers due by then fire. This cannot be undone. Needs
         /// admin.
         /// - Parameters:
-        ///   - right: True to confirm that the machine's clock is correct, false to reject the jump.
+        ///   - confirm: True to confirm that the machine's clock is correct, false to reject the jump.
         ///   - aheadMs: The value of `ClockStep.ahead_ms` that the admin saw. It prevents the decision from applying to
         ///     a different clock jump. Required.
         ///   - options: The deadline and token of this call.
         /// - Returns: The cluster time after the decision.
         @discardableResult
-        public func judgeClock(
-            isRight right: Bool,
+        public func confirmClock(
+            isRight confirm: Bool,
             aheadMs: Int64,
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> Date {
-            try await client.write(ClusterMethods.judgeClock, .with { $0.right = right; $0.aheadMs = aheadMs }, options).time
+            try await client.write(ClusterMethods.confirmClock, .with { $0.confirm = confirm; $0.aheadMs = aheadMs }, options).time
         }
 
         /// Raises the cluster version if all nodes respond and support it. Older binaries cannot start
@@ -1962,12 +1962,12 @@ extension CaseClient {
 }
 
 extension CaseClient {
-    /// The calls of the service `Help`.
-    public var help: Help { Help(client: self) }
+    /// The calls of the service `HelpCenter`.
+    public var helpCenter: HelpCenter { HelpCenter(client: self) }
 
     /// Reads the public articles without a token. No response depends on an internal article, and none
     /// has an example question. Each network address may call at the rate of one requester.
-    public struct Help: Sendable {
+    public struct HelpCenter: Sendable {
         let client: CaseClient
 
         /// Lists all public articles by title, without their texts and excerpts.
@@ -1980,33 +1980,33 @@ extension CaseClient {
             pageToken: String = "",
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> PublicArticles {
-            try await client.read(HelpMethods.list, .with { $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
+            try await client.read(HelpCenterMethods.list, .with { $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
         }
 
         /// Returns the public articles that match a question, the best first, each with an excerpt.
         /// - Parameters:
-        ///   - text: The question. Only its first 2,048 bytes count, and the request may have 16 KiB.
+        ///   - query: The question. Only its first 2,048 bytes count, and the request may have 16 KiB.
         ///   - pageSize: The most articles on the page, from 1 to 20. The default is 3.
         ///   - pageToken: The `next_page_token` of the previous page.
         ///   - options: The deadline and token of this call.
         public func search(
-            _ text: String,
+            _ query: String,
             pageSize: UInt32 = 0,
             pageToken: String = "",
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> PublicArticles {
-            try await client.read(HelpMethods.search, .with { $0.text = text; $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
+            try await client.read(HelpCenterMethods.search, .with { $0.query = query; $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
         }
 
         /// Returns one public article with its text, or none if the ID is unknown or an internal article's.
         /// - Parameters:
-        ///   - id: The article's ID.
+        ///   - slug: The article's ID.
         ///   - options: The deadline and token of this call.
         public func read(
-            _ id: String,
+            _ slug: String,
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> PublicArticles {
-            try await client.read(HelpMethods.read, .with { $0.id = id }, options)
+            try await client.read(HelpCenterMethods.read, .with { $0.slug = slug }, options)
         }
 
         /// Returns the company's logo.
@@ -2015,7 +2015,7 @@ extension CaseClient {
         public func logo(
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> Logo {
-            try await client.read(HelpMethods.getLogo, .init(), options)
+            try await client.read(HelpCenterMethods.getLogo, .init(), options)
         }
     }
 }
@@ -2035,12 +2035,12 @@ extension CaseClient {
         ///   - pageSize: The most emails on the page, from 1 to 500. The default is 100.
         ///   - pageToken: The `next_page_token` of the previous page.
         ///   - options: The deadline and token of this call.
-        public func refusedMails(
+        public func listRejected(
             pageSize: UInt32 = 0,
             pageToken: String = "",
             options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> RefusedResponse {
-            try await client.read(IntakeMethods.refused, .with { $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
+        ) async throws(CaseClientError) -> ListRejectedResponse {
+            try await client.read(IntakeMethods.listRejected, .with { $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
         }
 
         /// Lists the mails refused in the last 30 days, newest first. For supervisors and admins.
@@ -2051,8 +2051,8 @@ extension CaseClient {
         /// - Returns: The mails, newest first.
         public func rejected(
             options: CaseCallOptions = CaseCallOptions()
-        ) -> PagedList<RefusedMail> {
-            PagedList<RefusedMail>(client, IntakeMethods.refused, .with { $0.pageSize = 500 }, options, items: { $0.mails })
+        ) -> PagedList<RejectedEmail> {
+            PagedList<RejectedEmail>(client, IntakeMethods.listRejected, .with { $0.pageSize = 500 }, options, items: { $0.emails })
         }
 
         /// Adds the sample cases that are missing, and assigns them to the caller. They are five emails
@@ -2091,56 +2091,56 @@ extension CaseClient {
 }
 
 extension CaseClient {
-    /// The calls of the service `Knowledge`.
-    public var knowledge: Knowledge { Knowledge(client: self) }
+    /// The calls of the service `Articles`.
+    public var articles: Articles { Articles(client: self) }
 
     /// The knowledge base, as staff see it. Agents, supervisors, reviewers, AI agents and admins read all
     /// articles. Agents write internal articles, and add example questions to any. Supervisors and admins
     /// may do everything.
-    public struct Knowledge: Sendable {
+    public struct Articles: Sendable {
         let client: CaseClient
 
         /// Reads an article, or one of its earlier versions.
         /// - Parameters:
-        ///   - name: The article's name. Required.
+        ///   - slug: The article's name. Required.
         ///   - version: The version to read, or 0 for the current one. The 20 versions before the current one are kept.
         ///   - options: The deadline and token of this call.
         public func get(
-            _ name: String,
+            _ slug: String,
             version: UInt64 = 0,
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> Article {
-            try await client.read(KnowledgeMethods.get, .with { $0.name = name; $0.version = version }, options)
+            try await client.read(ArticlesMethods.get, .with { $0.slug = slug; $0.version = version }, options)
         }
 
         /// Lists articles, without their texts and example questions.
         ///
         /// Reads all pages.
         /// - Parameters:
-        ///   - words: Lists only the articles that have all these words, or parts of words, in their name, title, text
+        ///   - query: Lists only the articles that have all these words, or parts of words, in their name, title, text
         ///     or example questions. Letter case and accents are ignored. Only the first 8 words count.
         ///   - options: The deadline and token of each call.
         /// - Returns: Sorted by name.
         public func list(
-            words: String = "",
+            query: String = "",
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> [Article] {
-            try await PagedList<Article>(client, KnowledgeMethods.list, .with { $0.words = words; $0.pageSize = 500 }, options, items: { $0.articles }).collect()
+            try await PagedList<Article>(client, ArticlesMethods.list, .with { $0.query = query; $0.pageSize = 500 }, options, items: { $0.articles }).collect()
         }
 
         /// Lists the versions of an article that can be read, without their texts and example questions.
         /// - Parameters:
-        ///   - name: The article's name. Required.
+        ///   - slug: The article's name. Required.
         ///   - pageSize: The most versions on the page, from 1 to 500. The default is 100.
         ///   - pageToken: The `next_page_token` of the previous page.
         ///   - options: The deadline and token of this call.
         public func versions(
-            of name: String,
+            of slug: String,
             pageSize: UInt32 = 0,
             pageToken: String = "",
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> ArticleVersionsResponse {
-            try await client.read(KnowledgeMethods.versions, .with { $0.name = name; $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
+            try await client.read(ArticlesMethods.versions, .with { $0.slug = slug; $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
         }
 
         /// Adds or replaces an article. If nothing differs, the article keeps its version.
@@ -2155,22 +2155,22 @@ extension CaseClient {
             createOnly: Bool = false,
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> UInt64 {
-            try await client.command(KnowledgeMethods.put, .with { $0.article = article; $0.createOnly = createOnly }, options).version
+            try await client.command(ArticlesMethods.put, .with { $0.article = article; $0.createOnly = createOnly }, options).version
         }
 
         /// Adds an example question to an article, unless the article has it already.
         /// - Parameters:
         ///   - question: The question. Erasing a customer does not change articles, so it must hold no personal data.
-        ///   - name: The article's name. Required.
+        ///   - slug: The article's name. Required.
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: The article's version after the change.
         @discardableResult
         public func addQuestion(
             _ question: String,
-            to name: String,
+            to slug: String,
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> UInt64 {
-            try await client.command(KnowledgeMethods.addQuestion, .with { $0.question = question; $0.name = name }, options).version
+            try await client.command(ArticlesMethods.addQuestion, .with { $0.question = question; $0.slug = slug }, options).version
         }
 
         /// Permanently removes an article with all its versions. Requires a supervisor or an admin.
@@ -2181,7 +2181,7 @@ extension CaseClient {
             _ name: String,
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) {
-            _ = try await client.command(KnowledgeMethods.remove, .with { $0.name = name }, options)
+            _ = try await client.command(ArticlesMethods.remove, .with { $0.name = name }, options)
         }
     }
 }
@@ -2201,13 +2201,13 @@ extension CaseClient {
         /// Returns the public facts of a widget. Refused as `not-found` for an unknown name.
         /// - Parameters:
         ///   - widget: The widget's name. Required.
-        ///   - identity: A JWT to verify, as in `BeginRequest`. May be empty.
+        ///   - identity: A JWT to verify, as in `StartRequest`. May be empty.
         ///   - options: The deadline and token of this call.
         public func describe(
             widget: String,
             identity: String = "",
             options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> WidgetFacts {
+        ) async throws(CaseClientError) -> WidgetInfo {
             try await client.read(VisitorsMethods.describe, .with { $0.widget = widget; $0.identity = identity }, options)
         }
 
@@ -2225,28 +2225,28 @@ extension CaseClient {
         /// message, and as `not-found` if the access to that case has ended.
         /// - Parameters:
         ///   - request: The request.
-        ///   - options: The deadline and token of this call.
+        ///   - options: The idempotency key, deadline and token of this call.
         @discardableResult
-        public func begin(
-            _ request: BeginRequest,
+        public func start(
+            _ request: StartRequest,
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> VisitorReceipt {
-            try await client.write(VisitorsMethods.begin, request, options)
+            try await client.command(VisitorsMethods.start, request, options)
         }
 
         /// Adds a line to the chat of the call's token. If that case is closed, the line goes to its
         /// follow-up, which the first such line creates. Refused as `not-found` once the access has ended.
         /// - Parameters:
-        ///   - text: The line, at most `WidgetFacts.line_bytes_max` bytes. Required unless there are files.
-        ///   - files: The tokens that Cases.Upload returned for the chat's case.
+        ///   - text: The line, at most `WidgetInfo.line_bytes_max` bytes. Required unless there are files.
+        ///   - attachments: The tokens that Cases.UploadAttachment returned for the chat's case.
         ///   - options: The idempotency key, deadline and token of this call.
         @discardableResult
         public func send(
             _ text: String,
-            files: [String] = [],
+            attachments: [String] = [],
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> VisitorReceipt {
-            try await client.command(VisitorsMethods.send, .with { $0.text = text; $0.files = files }, options)
+            try await client.command(VisitorsMethods.send, .with { $0.text = text; $0.attachments = attachments }, options)
         }
 
         /// Returns access to the chat that goes on for a person: a signed-in customer's latest that is not

@@ -30,9 +30,9 @@ extension Case {
     /// The time of the next automatic action, or 0 if none is scheduled. Depending on the status, the
     /// action closes the case, resumes it, withdraws its offer to an agent, or stops waiting for a
     /// reply.
-    public var dueAt: Date? {
-        get { Date?(milliseconds: dueAtMs) }
-        set { dueAtMs = newValue.milliseconds }
+    public var nextTimerAt: Date? {
+        get { Date?(milliseconds: nextTimerAtMs) }
+        set { nextTimerAtMs = newValue.milliseconds }
     }
 
     /// The time at which the case was closed, or 0.
@@ -55,16 +55,16 @@ extension Case {
 
     /// The service-level deadline for the next reply. 0 if the customer awaits no reply or no service
     /// level applies. Staff only.
-    public var answerDue: Date? {
-        get { Date?(milliseconds: answerDueMs) }
-        set { answerDueMs = newValue.milliseconds }
+    public var responseDueAt: Date? {
+        get { Date?(milliseconds: responseDueAtMs) }
+        set { responseDueAtMs = newValue.milliseconds }
     }
 
     /// The service-level deadline for a solution. 0 if there is none, or while the case is parked or
     /// pending. Staff only.
-    public var solutionDue: Date? {
-        get { Date?(milliseconds: solutionDueMs) }
-        set { solutionDueMs = newValue.milliseconds }
+    public var resolutionDueAt: Date? {
+        get { Date?(milliseconds: resolutionDueAtMs) }
+        set { resolutionDueAtMs = newValue.milliseconds }
     }
 
     /// The time by which the work order sorts the case: its earliest deadline, or else the one that it
@@ -84,9 +84,9 @@ extension Case {
 
 extension Mention {
     /// The time of the note.
-    public var at: Date {
-        get { Date(milliseconds: atMs) }
-        set { atMs = newValue.milliseconds }
+    public var createdAt: Date {
+        get { Date(milliseconds: createdAtMs) }
+        set { createdAtMs = newValue.milliseconds }
     }
 }
 
@@ -128,21 +128,21 @@ extension SupervisorAlert {
 
 extension Draft {
     /// The time at which the draft was written.
-    public var at: Date {
-        get { Date(milliseconds: atMs) }
-        set { atMs = newValue.milliseconds }
+    public var createdAt: Date {
+        get { Date(milliseconds: createdAtMs) }
+        set { createdAtMs = newValue.milliseconds }
     }
 }
 
 extension LastMessage {
     /// The time of the message.
-    public var at: Date {
-        get { Date(milliseconds: atMs) }
-        set { atMs = newValue.milliseconds }
+    public var createdAt: Date {
+        get { Date(milliseconds: createdAtMs) }
+        set { createdAtMs = newValue.milliseconds }
     }
 }
 
-extension PendingDelivery {
+extension Delivery {
     /// The time of the next attempt.
     public var nextAt: Date? {
         get { Date?(milliseconds: nextAtMs) }
@@ -156,11 +156,11 @@ extension PendingDelivery {
     }
 }
 
-extension CaseEntry {
+extension Entry {
     /// The time of the entry, by the shard's clock.
-    public var at: Date {
-        get { Date(milliseconds: atMs) }
-        set { atMs = newValue.milliseconds }
+    public var createdAt: Date {
+        get { Date(milliseconds: createdAtMs) }
+        set { createdAtMs = newValue.milliseconds }
     }
 
     /// The time at which an email reached the mailbox, in milliseconds since 1970. 0 if unknown.
@@ -170,19 +170,19 @@ extension CaseEntry {
     }
 }
 
-extension ChatLine {
+extension ChatMessage {
     /// The time of the line.
-    public var at: Date {
-        get { Date(milliseconds: atMs) }
-        set { atMs = newValue.milliseconds }
+    public var createdAt: Date {
+        get { Date(milliseconds: createdAtMs) }
+        set { createdAtMs = newValue.milliseconds }
     }
 }
 
 extension Receipt {
     /// The time of the command, by the shard's clock.
-    public var at: Date {
-        get { Date(milliseconds: atMs) }
-        set { atMs = newValue.milliseconds }
+    public var createdAt: Date {
+        get { Date(milliseconds: createdAtMs) }
+        set { createdAtMs = newValue.milliseconds }
     }
 }
 
@@ -244,11 +244,11 @@ extension OpenResponse {
     }
 }
 
-extension Principal {
-    /// The time at which takes_cases last changed, or 0 if never. Output only.
-    public var switchedAt: Date? {
-        get { Date?(milliseconds: switchedAtMs) }
-        set { switchedAtMs = newValue.milliseconds }
+extension User {
+    /// The time at which available last changed, or 0 if never. Output only.
+    public var availabilitySetAt: Date? {
+        get { Date?(milliseconds: availabilitySetAtMs) }
+        set { availabilitySetAtMs = newValue.milliseconds }
     }
 
     /// The new end of the caller's session, if this call has renewed it. The session of somebody who
@@ -259,19 +259,19 @@ extension Principal {
     }
 }
 
-extension DirectoryChange {
+extension AuditEvent {
     /// The time of the change.
-    public var at: Date {
-        get { Date(milliseconds: atMs) }
-        set { atMs = newValue.milliseconds }
+    public var createdAt: Date {
+        get { Date(milliseconds: createdAtMs) }
+        set { createdAtMs = newValue.milliseconds }
     }
 }
 
 extension Widget {
     /// The time at which the signing key was made, or 0 if there is none. Output only.
-    public var keyMadeAt: Date? {
-        get { Date?(milliseconds: keyMadeAtMs) }
-        set { keyMadeAtMs = newValue.milliseconds }
+    public var keyCreatedAt: Date? {
+        get { Date?(milliseconds: keyCreatedAtMs) }
+        set { keyCreatedAtMs = newValue.milliseconds }
     }
 }
 
@@ -283,7 +283,7 @@ extension BlockedSender {
     }
 }
 
-extension BoardLine {
+extension QueueBacklog {
     /// The time at which the first of these cases began waiting.
     public var oldestAt: Date? {
         get { Date?(milliseconds: oldestAtMs) }
@@ -368,25 +368,25 @@ extension Customer {
 
 extension CustomerEvent {
     /// The time of the change.
-    public var at: Date {
-        get { Date(milliseconds: atMs) }
-        set { atMs = newValue.milliseconds }
+    public var createdAt: Date {
+        get { Date(milliseconds: createdAtMs) }
+        set { createdAtMs = newValue.milliseconds }
     }
 }
 
 extension CustomerNote {
     /// The time at which the note was written.
-    public var at: Date {
-        get { Date(milliseconds: atMs) }
-        set { atMs = newValue.milliseconds }
+    public var createdAt: Date {
+        get { Date(milliseconds: createdAtMs) }
+        set { createdAtMs = newValue.milliseconds }
     }
 }
 
 extension CustomerMerge {
     /// The time of the merge.
-    public var at: Date {
-        get { Date(milliseconds: atMs) }
-        set { atMs = newValue.milliseconds }
+    public var createdAt: Date {
+        get { Date(milliseconds: createdAtMs) }
+        set { createdAtMs = newValue.milliseconds }
     }
 }
 
@@ -423,9 +423,9 @@ extension WebhookEvent {
 
 extension CountedCase {
     /// The time at which it is counted. In a backlog, the time since which it was counted there.
-    public var at: Date {
-        get { Date(milliseconds: atMs) }
-        set { atMs = newValue.milliseconds }
+    public var countedAt: Date {
+        get { Date(milliseconds: countedAtMs) }
+        set { countedAtMs = newValue.milliseconds }
     }
 }
 
@@ -443,7 +443,7 @@ extension SearchResponse {
     }
 }
 
-extension ScheduleAction {
+extension SendLaterAction {
     /// The time at which the reply is sent: in the future, and at most 90 days from now. Required.
     public var sendAt: Date {
         get { Date(milliseconds: sendAtMs) }
@@ -461,13 +461,13 @@ extension ParkAction {
 
 extension ListRequest {
     /// Matches only cases changed at or after this time.
-    public var changedSince: Date? {
-        get { Date?(milliseconds: changedSinceMs) }
-        set { changedSinceMs = newValue.milliseconds }
+    public var updatedSince: Date? {
+        get { Date?(milliseconds: updatedSinceMs) }
+        set { updatedSinceMs = newValue.milliseconds }
     }
 }
 
-extension ListReach {
+extension SearchProgress {
     /// The search has scanned all cases created at or after this time. If `ended` is true, it has
     /// scanned all cases that ended at or after this time.
     public var since: Date? {
@@ -478,17 +478,17 @@ extension ListReach {
 
 extension WatchEvent {
     /// The time of the change, by the shard's clock.
-    public var at: Date? {
-        get { Date?(milliseconds: atMs) }
-        set { atMs = newValue.milliseconds }
+    public var createdAt: Date? {
+        get { Date?(milliseconds: createdAtMs) }
+        set { createdAtMs = newValue.milliseconds }
     }
 }
 
 extension OpenQuestion {
     /// The time at which the case was created.
-    public var at: Date {
-        get { Date(milliseconds: atMs) }
-        set { atMs = newValue.milliseconds }
+    public var createdAt: Date {
+        get { Date(milliseconds: createdAtMs) }
+        set { createdAtMs = newValue.milliseconds }
     }
 }
 
@@ -520,7 +520,7 @@ extension ClockJump {
     }
 }
 
-extension JudgeClockResponse {
+extension ConfirmClockResponse {
     /// The cluster time after the decision.
     public var time: Date {
         get { Date(milliseconds: timeMs) }
@@ -528,7 +528,7 @@ extension JudgeClockResponse {
     }
 }
 
-extension Night {
+extension ArchiveRun {
     /// Cases closed before this time are archived.
     public var boundary: Date {
         get { Date(milliseconds: boundaryMs) }
@@ -536,23 +536,23 @@ extension Night {
     }
 }
 
-extension RefusedMail {
+extension RejectedEmail {
     /// The arrival time, in milliseconds since 1970.
-    public var at: Date {
-        get { Date(milliseconds: atMs) }
-        set { atMs = newValue.milliseconds }
+    public var createdAt: Date {
+        get { Date(milliseconds: createdAtMs) }
+        set { createdAtMs = newValue.milliseconds }
     }
 }
 
 extension Article {
     /// The time at which this version was written. Output only.
-    public var changedAt: Date {
-        get { Date(milliseconds: changedAtMs) }
-        set { changedAtMs = newValue.milliseconds }
+    public var updatedAt: Date {
+        get { Date(milliseconds: updatedAtMs) }
+        set { updatedAtMs = newValue.milliseconds }
     }
 }
 
-extension WidgetFacts {
+extension WidgetInfo {
     /// The next opening time while the queue is closed, otherwise 0.
     public var opensAt: Date? {
         get { Date?(milliseconds: opensAtMs) }

@@ -2,16 +2,16 @@
 
 import CaseAPI
 
-extension Principal: DirectoryResource {
-    public static var subject: String { "principal" }
-    public static func all(named name: String, on client: CaseClient, options: CaseCallOptions) async throws(CaseClientError) -> [Principal] {
-        try await client.directory.principals(named: name, options: options)
+extension User: DirectoryResource {
+    public static var subject: String { "user" }
+    public static func all(named name: String, on client: CaseClient, options: CaseCallOptions) async throws(CaseClientError) -> [User] {
+        try await client.directory.users(named: name, options: options)
     }
     public func put(if condition: DirectoryCondition, renaming oldName: String, on client: CaseClient, options: CaseCallOptions) async throws(CaseClientError) -> UInt64 {
         try await client.directory.put(self, if: condition, renaming: oldName, options: options)
     }
     public static func remove(_ name: String, on client: CaseClient, options: CaseCallOptions) async throws(CaseClientError) -> UInt64 {
-        try await client.directory.removePrincipal(name, options: options)
+        try await client.directory.removeUser(name, options: options)
     }
 }
 
@@ -42,9 +42,9 @@ extension Queue: DirectoryResource {
 }
 
 extension SavedReply: DirectoryResource {
-    public static var subject: String { "reply" }
+    public static var subject: String { "saved-reply" }
     public static func all(named name: String, on client: CaseClient, options: CaseCallOptions) async throws(CaseClientError) -> [SavedReply] {
-        try await client.directory.replies(named: name, options: options)
+        try await client.directory.savedReplies(named: name, options: options)
     }
     public func put(if condition: DirectoryCondition, renaming oldName: String, on client: CaseClient, options: CaseCallOptions) async throws(CaseClientError) -> UInt64 {
         try await client.directory.put(self, if: condition, renaming: oldName, options: options)
@@ -107,5 +107,5 @@ extension Webhook: DirectoryResource {
 }
 
 extension CaseClient {
-    package static var resources: [any DirectoryResource.Type] { [Principal.self, Team.self, Queue.self, SavedReply.self, Widget.self, CustomField.self, Trigger.self, Webhook.self] }
+    package static var resources: [any DirectoryResource.Type] { [User.self, Team.self, Queue.self, SavedReply.self, Widget.self, CustomField.self, Trigger.self, Webhook.self] }
 }

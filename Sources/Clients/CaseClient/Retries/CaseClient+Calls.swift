@@ -14,7 +14,7 @@ struct EncodedRequest {
 
     init<In, Out>(_ method: ProtocolMethod<In, Out>, _ request: In, isRead: Bool) {
         (path, bytes, self.isRead) = (method.path, request.encodedBytes, isRead)
-        shard = (request as? any CaseBound)?.caseID?.shard
+        shard = (request as? any CaseScopedRequest)?.caseID?.shard
     }
 }
 

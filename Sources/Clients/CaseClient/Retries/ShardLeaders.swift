@@ -3,15 +3,15 @@ import Primitives
 import RPC
 
 /// A request about a single case. The case ID determines the shard.
-protocol CaseBound {
+protocol CaseScopedRequest {
     var caseID: CaseID? { get }
 }
 
-extension ExecuteRequest: CaseBound {}
-extension GetRequest: CaseBound {}
-extension HistoryRequest: CaseBound {}
-extension VerifyRequest: CaseBound {}
-extension GetRawRequest: CaseBound {}
+extension ExecuteRequest: CaseScopedRequest {}
+extension GetRequest: CaseScopedRequest {}
+extension ListEntriesRequest: CaseScopedRequest {}
+extension VerifyCaseAuditLogRequest: CaseScopedRequest {}
+extension GetOriginalEmailRequest: CaseScopedRequest {}
 
 /// Caches the last known leader of each shard. Leaders are learned from responses and never
 /// queried.

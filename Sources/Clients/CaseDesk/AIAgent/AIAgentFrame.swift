@@ -68,7 +68,7 @@ struct AIAgentFrame {
 
     /// Renders a number, as a link to its cases for a user who may open them.
     func number(_ count: UInt64, of cases: AssistedCases) -> HTML {
-        Figure.number("\(count)", link: listsCases && count > 0 ? cases.path(days: days) : nil)
+        MetricTile.number("\(count)", link: listsCases && count > 0 ? cases.path(days: days) : nil)
     }
 
     func share(_ part: UInt64, of whole: UInt64) -> String {

@@ -19,7 +19,7 @@ struct AIAgentPage {
     private var state: HTML {
         func link(_ path: String, _ title: String) -> HTML { #"<a href="\#(path)">\#(title)</a>"# }
         var missing: [HTML] = []
-        if report.automaticCount == 0 {
+        if report.aiApprovedCount == 0 {
             let text =
                 report.articleCount == 0
                 ? t("There are no articles yet. The AI agent only offers articles.")
@@ -45,7 +45,7 @@ struct AIAgentPage {
                 """
         }
         let names = queues.filter { report.queues.contains($0.name) }.map(\.title)
-        let (count, sendable) = (Int(report.articleCount), report.automaticCount)
+        let (count, sendable) = (Int(report.articleCount), report.aiApprovedCount)
         return """
             <section class="ai-state on"><h2>\(Icon.check.html())\(t("The AI agent is on"))</h2>\
             <p>\(t("Queues: \(names.joined(separator: ", "))"))</p>\
@@ -110,8 +110,8 @@ struct AIAgentPage {
         let rows = report.articles.map { article -> [HTML] in
             let title: HTML =
                 article.title.isEmpty
-                ? #"<span class="soft">\#(t("Removed article \(article.id)"))</span>"#
-                : #"<a href="\#(ArticleFrame.path(article.id))" translate="no">\#(article.title)</a>"#
+                ? #"<span class="soft">\#(t("Removed article \(article.slug)"))</span>"#
+                : #"<a href="\#(ArticleFrame.path(article.slug))" translate="no">\#(article.title)</a>"#
             return [title] + article.numbers(in: frame)
         }
         return Table(
@@ -137,7 +137,7 @@ extension ArticleCounts {
     func numbers(in frame: AIAgentFrame) -> [HTML] {
         let kinds: [AssistedKind] = [.answered, .resolved, .handedOver, .inserted]
         return zip([answered, resolved, handedOver, inserted], kinds).map {
-            frame.number($0, of: AssistedCases($1, article: id))
+            frame.number($0, of: AssistedCases($1, article: slug))
         }
     }
 }

@@ -34,7 +34,7 @@ extension DeskRoutes {
             let page = try await AssistedCasesPage(
                 frame: frame,
                 selection: selection,
-                articleTitle: used.first { $0.id == selection.article }?.title ?? "",
+                articleTitle: used.first { $0.slug == selection.article }?.title ?? "",
                 found: found
             )
             return html(page.html)
@@ -44,7 +44,7 @@ extension DeskRoutes {
                 return html(ErrorPage.noSuchPage(frame.t), status: .notFound)
             }
             let (days, name) = (frame.days, "ai-agent-\(selection.kind.label).csv")
-            let zone = try await client.cases.report(.ofToday, options: options).zone
+            let zone = try await client.cases.report(.ofToday, options: options).timeZone
             return try await Self.casesFile(named: name) { [client] token in
                 let query = selection.request(days: days, page: token)
                 let page = try await client.assistantReports.assistedCases(query, options: options)

@@ -30,7 +30,7 @@ extension DeskRoutes {
             )
             return ArticleUsage(
                 frame: frame,
-                counts: used.articles.first { $0.id == name } ?? ArticleCounts()
+                counts: used.articles.first { $0.slug == name } ?? ArticleCounts()
             )
         } catch {
             guard error.code == .unavailable || error.code == .deadlineExceeded else { throw error }

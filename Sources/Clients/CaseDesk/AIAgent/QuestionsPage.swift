@@ -31,7 +31,7 @@ struct QuestionsPage {
             let mark: HTML = #" <span class="tag">\#(t("The answer did not help"))</span>"#
             return """
                 <a id="question-\(question.caseID)" href="/desk/all/\(question.caseID)" dir="auto" translate="no">\(question.text)</a> \
-                <small>\(t.markup("asked \(Frame.time(question.atMs, .short))"))</small>\(question.wasAnswered ? mark : nil)
+                <small>\(t.markup("asked \(Frame.time(question.createdAtMs, .short))"))</small>\(question.wasAnswered ? mark : nil)
                 """
         }
         let others = group.questions.dropFirst().map { "<li>\(line($0))</li>" as HTML }

@@ -41,7 +41,7 @@ struct ArticleEditor {
             )
         )
         let live: HTML? =
-            stored?.isPublic == true
+            stored?.public == true
             ? "<small>\(t("This article is public. Customers get the new text at once."))</small>"
             : nil
         return page(
@@ -80,7 +80,7 @@ struct ArticleEditor {
         let note: HTML? = quotesCase ? #"<p class="article-note">\#(warning)</p>"# : nil
         return frame.page(
             title: title,
-            current: stored?.name ?? "",
+            current: stored?.slug ?? "",
             """
             <main class="article editing"><form method="post" action="\(action)" novalidate data-edits>\
             <header><div class="row"><h1>\(title)</h1><a class="button bare" href="\(origin)" data-discards>\(t("Cancel"))</a>\
@@ -96,7 +96,7 @@ struct ArticleEditor {
         var content: HTML? = form.errors[""].map { "\($0)" }
         if isOvertaken, let stored {
             let link: HTML =
-                #"<a class="link" href="\#(ArticleFrame.path(stored.name))" target="_blank">\#(t("Read their version"))</a>"#
+                #"<a class="link" href="\#(ArticleFrame.path(stored.slug))" target="_blank">\#(t("Read their version"))</a>"#
             let text = t(
                 "Somebody else changed this article in the meantime. Save again to replace their text with yours."
             )

@@ -38,7 +38,7 @@ extension DeskRoutes {
         articleForm(router, "new-article", create)
         articlePage(router, "articles/:name/edit") { frame, context, _ in
             let session = frame.session
-            let article = try await client.knowledge.get(context.article(), options: session.call)
+            let article = try await client.articles.get(context.article(), options: session.call)
             guard session.mayEdit(article) else { throw HTTPError(.forbidden) }
             return editor(frame, Form(session.t, FormValues(article)), of: article, from: nil).html
         }
@@ -46,7 +46,7 @@ extension DeskRoutes {
         articlePage(router, "articles/:name/question") { frame, context, query in
             let (session, source) = (frame.session, try CaseSource(query))
             guard session.writesArticles else { throw HTTPError(.forbidden) }
-            let article = try await client.knowledge.get(context.article(), options: session.call)
+            let article = try await client.articles.get(context.article(), options: session.call)
             let values = FormValues(["question": try await words(of: source, session).question])
             return editor(frame, Form(session.t, values), of: article, "question", from: source)
                 .question
@@ -74,7 +74,7 @@ extension DeskRoutes {
         _ step: String = "edit",
         from source: CaseSource?
     ) -> ArticleEditor {
-        let path = article.map { ArticleFrame.path($0.name) }
+        let path = article.map { ArticleFrame.path($0.slug) }
         return ArticleEditor(
             frame: frame,
             form: form,
@@ -92,14 +92,14 @@ extension DeskRoutes {
         _ session: Session
     ) async throws -> (question: String, reply: String) {
         guard let source else { return ("", "") }
-        let entries = try await client.cases.history(
+        let entries = try await client.cases.listEntries(
             source.id,
             after: source.entry - min(source.entry, CaseSource.entriesMax),
             pageSize: UInt32(CaseSource.entriesMax),
             options: session.call
         ).entries.filter { (source.entry == 0 || $0.number <= source.entry) && !$0.text.isEmpty }
-        func isCustomers(_ entry: CaseEntry) -> Bool {
-            entry.kind == .created || entry.kind == .comment && entry.role == .requester
+        func isCustomers(_ entry: Entry) -> Bool {
+            entry.kind == .created || entry.kind == .reply && entry.role == .requester
         }
         let asked =
             source.entry == 0 ? entries.first(where: isCustomers) : entries.last(where: isCustomers)
@@ -122,14 +122,14 @@ extension DeskRoutes {
         article.take(form, openedWith: article)
         // Each name has its own key, so a form that is sent twice ends at the same name.
         for number in 1...Self.namesTriedMax where form.isValid {
-            article.name = number == 1 ? stem : Article.name(for: "\(stem)-\(number)")
+            article.slug = number == 1 ? stem : Article.name(for: "\(stem)-\(number)")
             do throws(CaseClientError) {
                 let options = CaseCallOptions(
                     idempotencyKey: "\(key)-\(number)",
                     token: session.token
                 )
-                try await client.knowledge.put(article, createOnly: true, options: options)
-                return .redirect(to: "\(ArticleFrame.path(article.name))?done=saved")
+                try await client.articles.put(article, createOnly: true, options: options)
+                return .redirect(to: "\(ArticleFrame.path(article.slug))?done=saved")
             } catch {
                 guard Self.isForms(error) else { throw error }
                 if error.kind != .exists || number == Self.namesTriedMax {
@@ -150,8 +150,8 @@ extension DeskRoutes {
     ) async throws -> Response {
         var form = given
         _ = form.required("title")
-        let stored = try await client.knowledge.get(context.article(), options: session.call)
-        let base = try await version(UInt64(form["version"]) ?? 0, of: stored.name, session)
+        let stored = try await client.articles.get(context.article(), options: session.call)
+        let base = try await version(UInt64(form["version"]) ?? 0, of: stored.slug, session)
         var new = stored
         new.take(form, openedWith: base ?? Article())
         let isOvertaken =
@@ -159,8 +159,8 @@ extension DeskRoutes {
             && UInt64(form["replaces"]) != stored.version
         if form.isValid, !isOvertaken {
             do throws(CaseClientError) {
-                try await client.knowledge.put(new, options: session.call)
-                return .redirect(to: "\(ArticleFrame.path(new.name))?done=saved")
+                try await client.articles.put(new, options: session.call)
+                return .redirect(to: "\(ArticleFrame.path(new.slug))?done=saved")
             } catch {
                 guard Self.isForms(error) else { throw error }
                 form.reject(article: error)
@@ -181,14 +181,14 @@ extension DeskRoutes {
         let (name, question) = (try context.article(), form.required("question"))
         if form.isValid {
             do throws(CaseClientError) {
-                try await client.knowledge.addQuestion(question, to: name, options: session.call)
+                try await client.articles.addQuestion(question, to: name, options: session.call)
                 return .redirect(to: source?.path ?? "\(ArticleFrame.path(name))?done=question")
             } catch {
                 guard Self.isForms(error) else { throw error }
                 form.reject(error, fields: ["questions": "question"])
             }
         }
-        let article = try await client.knowledge.get(name, options: session.call)
+        let article = try await client.articles.get(name, options: session.call)
         let page = editor(
             try await articleFrame(session),
             form,
@@ -203,7 +203,7 @@ extension DeskRoutes {
 extension Form {
     fileprivate mutating func reject(article error: CaseClientError) {
         switch error.field {
-        case "article.is_automatic": reject("text", t("This field is required."))
+        case "article.ai_approved": reject("text", t("This field is required."))
         case "articles": reject("", t("There is no room for more articles. Delete one first."))
         default: reject(error, fields: ["name": "title", "version": ""])
         }

@@ -80,7 +80,7 @@ struct ArticleFrame {
             (t("Public", context: "articles"), true), (t("Internal", context: "articles"), false),
         ]
         .map { title, isPublic -> HTML in
-            let rows = sorted.filter { $0.isPublic == isPublic }.map { row($0, current) }
+            let rows = sorted.filter { $0.public == isPublic }.map { row($0, current) }
             return rows.isEmpty
                 ? .nothing
                 : #"<h3>\#(title)<span class="count">\#(rows.count)</span></h3><ul>\#(rows)</ul>"#
@@ -96,19 +96,19 @@ struct ArticleFrame {
 
     private func row(_ article: Article, _ current: String) -> HTML {
         let filter = words.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? ""
-        let address = Self.path(article.name) + (filter.isEmpty ? "" : "?q=\(filter)")
-        let mark: HTML? = article.name == current ? #" aria-current="true""# : nil
+        let address = Self.path(article.slug) + (filter.isEmpty ? "" : "?q=\(filter)")
+        let mark: HTML? = article.slug == current ? #" aria-current="true""# : nil
         let count = Int(article.questionCount)
         let facts = [
-            article.changedBy.isEmpty ? t("Sample") : "",
+            article.updatedBy.isEmpty ? t("Sample") : "",
             article.language.isEmpty ? "" : t.name(ofLanguage: article.language),
             article.textBytes == 0 ? t("No text yet") : "",
             t("\(count) question", "\(count) questions", count: count),
         ].filter { !$0.isEmpty }.map { "<span>\($0)</span>" as HTML }
         let icon: HTML? =
-            article.isAutomatic
+            article.aiApproved
             ? Icon.program.html(t("The AI agent may offer it"))
-            : article.isPublic ? nil : Icon.lock.html()
+            : article.public ? nil : Icon.lock.html()
         return """
             <li><a href="\(address)"\(mark)>\(icon)<b class="cut" translate="no">\(article.title)</b><small class="cut">\(facts)</small></a></li>
             """
@@ -126,6 +126,6 @@ extension Session {
     var writesArticles: Bool { publishesArticles || me.role == .agent }
 
     func mayEdit(_ article: Article) -> Bool {
-        article.isPublic ? publishesArticles : writesArticles
+        article.public ? publishesArticles : writesArticles
     }
 }

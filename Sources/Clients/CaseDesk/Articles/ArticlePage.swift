@@ -25,7 +25,7 @@ struct ArticlePage {
 
     private var session: Session { frame.session }
     private var t: Language { session.t }
-    private var path: String { ArticleFrame.path(article.name) }
+    private var path: String { ArticleFrame.path(article.slug) }
     private var shown: Article { earlier ?? article }
     /// Makes a form fail if the article is no longer the one that the user saw.
     private var precondition: HTML { Frame.hidden("version", "\(article.version)") }
@@ -33,7 +33,7 @@ struct ArticlePage {
     var html: HTML {
         frame.page(
             title: shown.title,
-            current: article.name,
+            current: article.slug,
             """
             <div class="article-panes"><main class="article">\(header)\(notice)\(Self.body(shown.text, shown.language, t))\(strip?.html)</main>\
             <aside class="article-facts" aria-label="\(t("About this article"))">\(audience)\(usage?.html)\(questions)\(history)</aside></div>
@@ -60,17 +60,17 @@ struct ArticlePage {
             "\(session.publishesArticles ? delete : nil)\(session.mayEdit(article) ? edit : nil)"
         let language: HTML? =
             shown.language.isEmpty ? nil : "<span>\(t.name(ofLanguage: shown.language))</span>"
-        let (when, who) = (Frame.time(shown.changedAtMs), name(of: shown))
+        let (when, who) = (Frame.time(shown.updatedAtMs), name(of: shown))
         let changed =
-            shown.changedBy.isEmpty ? when : t.markup("Changed by \(who), \(when)")
+            shown.updatedBy.isEmpty ? when : t.markup("Changed by \(who), \(when)")
         return """
             <header><div class="row">\(frame.back)<h1 translate="no">\(shown.title)</h1>\(earlier == nil ? actions : nil)</div>\
-            <p><b>\(article.isPublic ? t("Public") : t("Internal"))</b>\(language)<small class="push">\(changed)</small></p></header>
+            <p><b>\(article.public ? t("Public") : t("Internal"))</b>\(language)<small class="push">\(changed)</small></p></header>
             """
     }
 
     private func name(of version: Article) -> HTML {
-        #"<span translate="no">\#(version.changedByName)</span>"#
+        #"<span translate="no">\#(version.updatedByName)</span>"#
     }
 
     private var notice: HTML? {
@@ -102,14 +102,14 @@ struct ArticlePage {
     private var audience: HTML? {
         guard earlier == nil else { return nil }
         let link: HTML =
-            #"<a class="link" href="\#(HelpLink.path(of: article.name))" target="_blank">\#(t("See it in the help center"))</a>"#
+            #"<a class="link" href="\#(HelpLink.path(of: article.slug))" target="_blank">\#(t("See it in the help center"))</a>"#
         let forPublic: HTML =
-            article.isPublic
+            article.public
             ? "\(t("Anybody can read it.")) \(link)"
             : "\(t("Only staff can read it. It is never sent to a customer."))"
-        let maySend = article.isPublic && !article.text.isEmpty
+        let maySend = article.public && !article.text.isEmpty
         let forAutomatic =
-            article.isAutomatic
+            article.aiApproved
             ? t("It sends this text word for word, in the queues where it is switched on.")
             : maySend
                 ? t("Only people send this text.")
@@ -119,8 +119,8 @@ struct ArticlePage {
             ? nil
             : "<small>\(t("Supervisors and admins publish articles, and change the public ones."))</small>"
         return """
-            <section><h2>\(t("Audience"))</h2>\(toggle("public", t("Public"), isOn: article.isPublic))<small>\(forPublic)</small>\
-            \(toggle("automatic", t("The AI agent may offer it"), isOn: article.isAutomatic, isPossible: maySend))\
+            <section><h2>\(t("Audience"))</h2>\(toggle("public", t("Public"), isOn: article.public))<small>\(forPublic)</small>\
+            \(toggle("automatic", t("The AI agent may offer it"), isOn: article.aiApproved, isPossible: maySend))\
             <small>\(forAutomatic)</small>\(limit)</section>
             """
     }
@@ -166,8 +166,8 @@ struct ArticlePage {
             let mark: HTML? = version.version == shown.version ? #" aria-current="true""# : nil
             return """
                 <li><a href="\(address)"\(mark)><b>\(t("Version \(version.version)"))</b>\
-                <small class="cut" translate="no">\(version.changedByName)</small>\
-                <small class="push">\(Frame.time(version.changedAtMs, .short))</small></a></li>
+                <small class="cut" translate="no">\(version.updatedByName)</small>\
+                <small class="push">\(Frame.time(version.updatedAtMs, .short))</small></a></li>
                 """
         }
         return #"<section><h2>\#(t("Versions"))</h2><ul class="versions">\#(rows)</ul></section>"#

@@ -22,7 +22,7 @@ extension DeskRoutes {
             var page = try await read(context.article(), in: frame)
             let wanted = try context.parameters.require("version", as: UInt64.self)
             if wanted != page.article.version {
-                page.earlier = try await version(wanted, of: page.article.name, frame.session)
+                page.earlier = try await version(wanted, of: page.article.slug, frame.session)
                 if page.earlier == nil { page.missingVersion = wanted }
             }
             return page.html
@@ -30,18 +30,18 @@ extension DeskRoutes {
         change(router, "versions/:version", done: .restored) { article, session, context, _ in
             let wanted = try context.parameters.require("version", as: UInt64.self)
             article.restore(
-                try await client.knowledge.get(article.name, version: wanted, options: session.call)
+                try await client.articles.get(article.slug, version: wanted, options: session.call)
             )
         }
         change(router, "switches") { article, _, _, form in
-            article.isPublic = form.given("public").map { $0 == "on" } ?? article.isPublic
-            article.isAutomatic =
+            article.public = form.given("public").map { $0 == "on" } ?? article.public
+            article.aiApproved =
                 form.given("automatic").map { $0 == "on" }
-                ?? (article.isAutomatic && article.isPublic)
+                ?? (article.aiApproved && article.public)
         }
         form(router, "articles/:name/delete") { session, _, context, form in
             let options = CaseCallOptions(idempotencyKey: form.given("key"), token: session.token)
-            try await client.knowledge.remove(context.article(), options: options)
+            try await client.articles.remove(context.article(), options: options)
             return .redirect(to: "\(ArticleFrame.home)?done=deleted")
         }
         addArticleEditor(to: router)
@@ -74,7 +74,7 @@ extension DeskRoutes {
     }
 
     func articleFrame(_ session: Session, words: String = "") async throws -> ArticleFrame {
-        async let articles = client.knowledge.list(words: words, options: session.call)
+        async let articles = client.articles.list(query: words, options: session.call)
         return try await ArticleFrame(
             session: withSidebar(session),
             articles: articles,
@@ -86,7 +86,7 @@ extension DeskRoutes {
     func version(_ number: UInt64, of name: String, _ session: Session) async throws -> Article? {
         guard number > 0 else { return nil }
         do throws(CaseClientError) {
-            return try await client.knowledge.get(name, version: number, options: session.call)
+            return try await client.articles.get(name, version: number, options: session.call)
         } catch {
             guard error.code == .notFound else { throw error }
             return nil
@@ -95,8 +95,8 @@ extension DeskRoutes {
 
     private func read(_ name: String, in frame: ArticleFrame) async throws -> ArticlePage {
         let options = frame.session.call
-        async let article = client.knowledge.get(name, options: options)
-        async let versions = client.knowledge.versions(of: name, options: options).versions
+        async let article = client.articles.get(name, options: options)
+        async let versions = client.articles.versions(of: name, options: options).versions
         async let usage = usage(ofArticle: name, frame.session)
         return try await ArticlePage(
             frame: frame,
@@ -119,19 +119,19 @@ extension DeskRoutes {
             -> Void
     ) {
         form(router, RouterPath("articles/:name/\(path)")) { session, _, context, form in
-            var article = try await client.knowledge.get(context.article(), options: session.call)
+            var article = try await client.articles.get(context.article(), options: session.call)
             var step: ArticlePage.Step? = .stale
             if UInt64(form["version"]) == article.version {
                 try await edit(&article, session, context, form)
                 do throws(CaseClientError) {
-                    try await client.knowledge.put(article, options: session.call)
+                    try await client.articles.put(article, options: session.call)
                     step = done
                 } catch {
                     guard error.kind == .directoryChanged else { throw error }
                 }
             }
             return .redirect(
-                to: ArticleFrame.path(article.name) + (step.map { "?done=\($0.rawValue)" } ?? "")
+                to: ArticleFrame.path(article.slug) + (step.map { "?done=\($0.rawValue)" } ?? "")
             )
         }
     }

@@ -47,7 +47,7 @@ struct BulkForm {
     /// The list that the cases were selected in. Only the desk's own lists are accepted.
     var back: String {
         let path = form["back"]
-        return path.hasPrefix("/desk/") || path.hasPrefix("/find") ? path : DeskView.mine.path
+        return path.hasPrefix("/desk/") || path.hasPrefix("/search") ? path : DeskView.mine.path
     }
 
     // MARK: Checking

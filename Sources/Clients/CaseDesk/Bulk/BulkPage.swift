@@ -9,7 +9,7 @@ struct BulkPage {
     /// The directory's entries that the action's fields offer.
     struct Choices {
         var replies: [SavedReply] = []
-        var colleagues: [Principal] = []
+        var colleagues: [User] = []
         var queues: [Queue] = []
     }
 
@@ -33,7 +33,7 @@ struct BulkPage {
         // Cases of one customer count once. A case that can't be read counts as a customer.
         let count = Set(
             bulk.targets.map { target in
-                records[target.id].map(\.requester.principal.rawValue).flatMap {
+                records[target.id].map(\.requester.identity.rawValue).flatMap {
                     $0.isEmpty ? nil : $0
                 }
                     ?? "\(target.id)"

@@ -41,10 +41,10 @@ extension DeskRoutes {
         if bulk.form["key"].isEmpty { bulk.form.values["key"] = client.makeKey() }
         var choices = BulkPage.Choices()
         if bulk.kind.asksFirst {
-            choices.replies = try await client.directory.replies(options: options)
+            choices.replies = try await client.directory.savedReplies(options: options)
         }
         if bulk.kind == .assign {
-            choices.colleagues = try await client.directory.principals(options: options)
+            choices.colleagues = try await client.directory.users(options: options)
         }
         if bulk.kind == .transfer || bulk.kind == .macro {
             choices.queues = try await client.directory.queues(options: options)

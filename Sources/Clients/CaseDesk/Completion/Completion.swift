@@ -30,14 +30,14 @@ enum Completion: String {
     func options(_ customers: [Customer], typed: String, _ t: Language) -> HTML {
         let typed = typed.lowercased()
         let choices = customers.flatMap { customer -> [(Customer, address: String)] in
-            if self == .customer, customer.addresses.isEmpty { return [(customer, "")] }
+            if self == .customer, customer.emails.isEmpty { return [(customer, "")] }
             guard self != .name, self != .phone else {
                 let value = self == .name ? customer.name : customer.phones.first ?? ""
-                return value.isEmpty ? [] : [(customer, customer.addresses.first ?? "")]
+                return value.isEmpty ? [] : [(customer, customer.emails.first ?? "")]
             }
-            let begun = customer.addresses.filter { $0.hasPrefix(typed) }
+            let begun = customer.emails.filter { $0.hasPrefix(typed) }
             // A complete address leaves nothing to offer.
-            return (begun.isEmpty ? customer.addresses : begun).filter { $0 != typed }
+            return (begun.isEmpty ? customer.emails : begun).filter { $0 != typed }
                 .map { (customer, $0) }
         }
         let items = choices.prefix(Self.optionsMax).enumerated().map { index, choice -> HTML in
@@ -62,7 +62,7 @@ extension DeskRoutes {
             guard let field = Completion(rawValue: query["for"]),
                 query["q"].utf8.count <= Completion.wordsBytesMax
             else { return html(.nothing) }
-            let found = try await client.customers.find(
+            let found = try await client.customers.search(
                 query["q"],
                 pageSize: UInt32(Completion.optionsMax),
                 options: CaseCallOptions(token: session.token)

@@ -92,7 +92,7 @@ struct Chart: Component {
     private func cell(_ series: Series, _ index: Int) -> HTML {
         let value = series.values[index]
         let link: String? = value == nil || series.links.isEmpty ? nil : series.links[index]
-        return Figure.number(unit.text(value, t), link: link)
+        return MetricTile.number(unit.text(value, t), link: link)
     }
 
     // MARK: Drawing

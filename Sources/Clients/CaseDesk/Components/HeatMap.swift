@@ -73,7 +73,7 @@ struct HeatMap: Component {
     private func cells(_ hour: Int) -> [HTML] {
         let name: HTML = "\(BusiestHours.clock(hour))"
         let numbers = hours.averages.enumerated().map { day, averages -> HTML in
-            Figure.number(text(averages[hour]), link: links[day * 24 + hour])
+            MetricTile.number(text(averages[hour]), link: links[day * 24 + hour])
         }
         return [name] + numbers
     }

@@ -1,5 +1,5 @@
 // Keeps the preview of an email in step with the unsaved fields of its form.
-const previewed = ["centre-name", "brand-color", "sender-name", "signature", "language", "acknowledgement-text"];
+const previewed = ["company-name", "brand-color", "sender-name", "signature", "language", "acknowledgement-text"];
 let previewTimer;
 
 document.addEventListener("input", ({ target: { form, name } }) => {

@@ -18,7 +18,7 @@ struct Composer: Component {
     private var t: Language { session.t }
     private var record: Case { opened.record }
     private var form: Form { refused?.form ?? Form(t) }
-    private var mayReply: Bool { record.allows(.comment) }
+    private var mayReply: Bool { record.allows(.reply) }
     private var customer: String { t.customer(of: record) }
 
     var html: HTML {
@@ -45,7 +45,7 @@ struct Composer: Component {
         let greeting = Greeting(of: record, profileName: opened.customer?.profileName ?? "")
         // Tab leads from the text straight to "Send", so the tools come last in the markup.
         return """
-            \(recipients.missing(known: opened.customer?.addresses ?? []))\(kept)<form class="editor" id="composer" method="post" action="/cases/\(record.id)/reply" \
+            \(recipients.missing(known: opened.customer?.emails ?? []))\(kept)<form class="editor" id="composer" method="post" action="/cases/\(record.id)/reply" \
             novalidate data-live data-case="\(record.id)">\(ActionForms.frame(record, content.view, client))\(Frame.hidden("other", ""))\(article)
             <header>\(reply)\(tab("note", t("Internal note"), "N", isChosen: isNote))\
             <small class="as-note">\(t("The customer does not see it"))</small>\(mayReply ? addressing : nil)</header>
@@ -61,7 +61,7 @@ struct Composer: Component {
     /// Names the article that the reply quotes: see `ArticleFields`. It is a text field, so that the
     /// scripts save, restore and clear it with the reply's text.
     private var article: HTML? {
-        opened.aids.hasArticles ? #"<input name="article" class="as-reply" hidden>"# : nil
+        opened.assistance.hasArticles ? #"<input name="article" class="as-reply" hidden>"# : nil
     }
 
     private func tab(
@@ -98,7 +98,7 @@ struct Composer: Component {
             """
     }
 
-    private var copies: HTML { #"<div class="copies as-reply">\#(CopyFields.html(form))</div>"# }
+    private var copies: HTML { #"<div class="copies as-reply">\#(CcFields.html(form))</div>"# }
 
     // MARK: Sending
 
@@ -117,7 +117,7 @@ struct Composer: Component {
             #"class="primary" data-key="Ctrl Enter" title="\#(title)""#
         )
         var others: [HTML] = []
-        if record.allows(.proposeSolution) {
+        if record.allows(.resolve) {
             let label = t("Send and resolve")
             let attributes: HTML = """
                 data-key="Ctrl Shift Enter" data-next \
@@ -152,7 +152,7 @@ struct Composer: Component {
 
     /// Makes the scripts send each line at once and stay on the case, and holds their words.
     private var chat: HTML {
-        let whose = record.owner == session.me.name && record.stage != .offered ? "own" : "other"
+        let whose = record.assignee == session.me.name && record.stage != .offered ? "own" : "other"
         return """
             <span hidden data-chat="\(whose)" data-refused="\(t("Not sent to \(customer)"))" \
             data-open="\(t("Open", context: "verb"))" data-unsure="\(t("Check whether your last message was sent."))"></span>
@@ -169,8 +169,8 @@ struct Composer: Component {
     private var suggestion: HTML {
         guard let draft = record.draft else { return #"<div id="suggestion" hidden></div>"# }
         return """
-            <div id="suggestion"><header>\(Icon.program.html())<b translate="no">\(content.name(of: draft.by))</b>
-            <small class="cut">\(t("Suggested reply")) \(Frame.time(draft.atMs))</small>
+            <div id="suggestion"><header>\(Icon.program.html())<b translate="no">\(content.name(of: draft.author))</b>
+            <small class="cut">\(t("Suggested reply")) \(Frame.time(draft.createdAtMs))</small>
             <button type="button" class="push" \(RichText.attribute(for: draft.text))>\(t("Insert"))</button></header>
             <div class="formatted" tabindex="0" translate="no">\(HTML(stringLiteral: RichText().markup(of: draft.text)))</div></div>
             """

@@ -58,7 +58,7 @@ extension DeskRoutes {
         if reply.isValid, !isCheck {
             do {
                 // A solution collides with the same changes as any other reply.
-                let name = reply.step == .note ? "note" : ActionName.comment.slug
+                let name = reply.step == .note ? "note" : ActionName.reply.slug
                 try await desk.execute(
                     reply.operation,
                     named: name,
@@ -110,9 +110,9 @@ extension DeskRoutes {
         let team = queues.first { $0.name == values["queue"] }?.team
         do {
             let caseID = try await client.cases.create(
-                new.request(asOwner: team.map { session.hasView(ofTeam: $0) } ?? true),
+                new.request(asAssignee: team.map { session.hasView(ofTeam: $0) } ?? true),
                 options: CaseCallOptions(idempotencyKey: values["key"], token: session.token)
-            ).caseID
+            ).id
             // The new case may be in another team's queue, where the user cannot see it.
             let isSeen = try await Desk(client: client, session: session).actions(on: caseID) != nil
             return .redirect(to: "/desk/mine\(isSeen ? "/\(caseID)" : "")")
@@ -131,7 +131,7 @@ extension DeskRoutes {
             session: try await withSidebar(session),
             new: new,
             queues: queues,
-            replies: try await client.directory.replies(options: .init(token: session.token)),
+            replies: try await client.directory.savedReplies(options: .init(token: session.token)),
             key: client.makeKey()
         ).html
     }

@@ -7,7 +7,7 @@ import WebPages
 struct NewCaseForm: Sendable {
     private(set) var form: Form
     let isEmail: Bool
-    private var copies: CopyFields?
+    private var copies: CcFields?
     private let fields: [CustomField]
 
     /// An empty form.
@@ -38,7 +38,7 @@ struct NewCaseForm: Sendable {
         }
         _ = form.required("title")
         form.reject(own: [address], of: queues, in: "address")
-        copies = CopyFields(&form)
+        copies = CcFields(&form)
         copies?.rejectOwn(of: queues, in: &form)
     }
 
@@ -57,24 +57,24 @@ struct NewCaseForm: Sendable {
         form.reject("", form.t("Email is not set up yet. An admin connects a mailbox in Settings."))
     }
 
-    func request(asOwner: Bool) -> CreateRequest {
+    func request(asAssignee: Bool) -> CreateRequest {
         .with {
             $0.title = form["title"]
             $0.message = form.values["text"]
             $0.queue = form["queue"]
-            $0.requester = .init(name: form["name"], address: form["address"], phone: form["phone"])
+            $0.requester = .init(name: form["name"], email: form["address"], phone: form["phone"])
             $0.fields = fields.map { NamedValue($0.name, form[Self.input(of: $0)]) }
                 .filter { !$0.value.isEmpty }
-            $0.files = form.values.files
-            $0.asOwner = asOwner
+            $0.attachments = form.values.files
+            $0.assignToMe = asAssignee
             $0.send = isEmail
             if isEmail { $0.channel = .email }
-            ($0.copyTo, $0.bcc) = (copies?.cc ?? [], copies?.bcc ?? [])
+            ($0.cc, $0.bcc) = (copies?.cc ?? [], copies?.bcc ?? [])
         }
     }
 
     mutating func reject(_ error: CaseClientError) {
-        guard !CopyFields.reject(error, in: &form) else { return }
+        guard !CcFields.reject(error, in: &form) else { return }
         form.reject(error, fields: ["message": "text", "files": "text", "requester": "name"])
     }
 }

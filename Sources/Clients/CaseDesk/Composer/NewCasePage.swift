@@ -74,7 +74,7 @@ struct NewCasePage: Component {
         }
         return """
             \(form.field("address", t("To", context: "email"), .line("email"), isRequired: true, attributes: "\(address)\(focus)"))\
-            \(form.field("name", t("Name"), attributes: name))\(CopyFields.html(form))\(queue)\(subject)
+            \(form.field("name", t("Name"), attributes: name))\(CcFields.html(form))\(queue)\(subject)
             """
     }
 }

@@ -27,7 +27,7 @@ struct Recipients {
     /// exclude them. Each checkbox starts unchecked and reverses that recipient's default, so a
     /// saved draft holds only the agent's changes.
     var html: HTML {
-        guard !record.answersTo.isEmpty else {
+        guard !record.replyTo.isEmpty else {
             return
                 #"<div class="people as-reply soon" id="people">\#(t("No email is sent. The customer reads it on their page."))</div>"#
         }
@@ -39,7 +39,7 @@ struct Recipients {
                 <span class="cut">\(t("Cc: \(address)"))</span>\(Icon.close.html())</label>
                 """
         }
-        let copies = record.copies.map { address -> HTML in
+        let copies = record.cc.map { address -> HTML in
             let field = "\(Self.shown)-\(address)"
             // A recipient who arrived while the agent wrote is left out until the agent adds them.
             let isNew = typed?.given(Self.shown) != nil && typed?.given(field) == nil
@@ -48,8 +48,8 @@ struct Recipients {
         }
         let offer = otherWriter.map { chip(Self.copy, $0, label: t("Add \($0) as Cc")) }
         return """
-            <div class="people as-reply" id="people"><span class="tag" title="\(record.answersTo)">\
-            <span class="cut">\(t("To: \(record.answersTo)"))</span></span>\(record.unverifiedMark(t))\(copies)\(offer)\(Frame.hidden(Self.shown, "yes"))</div>
+            <div class="people as-reply" id="people"><span class="tag" title="\(record.replyTo)">\
+            <span class="cut">\(t("To: \(record.replyTo)"))</span></span>\(record.unverifiedMark(t))\(copies)\(offer)\(Frame.hidden(Self.shown, "yes"))</div>
             """
     }
 
@@ -61,9 +61,9 @@ struct Recipients {
 
     /// The address of the last message's sender, if it is not already a recipient of replies.
     private var otherWriter: String? {
-        guard let last = record.lastMessage, last.customers, last.from.contains("@"),
-            !last.from.hasPrefix("mailto:"), last.from != record.answersTo,
-            !record.copies.contains(last.from)
+        guard let last = record.lastMessage, last.fromCustomer, last.from.contains("@"),
+            !last.from.hasPrefix("mailto:"), last.from != record.replyTo,
+            !record.cc.contains(last.from)
         else { return nil }
         return last.from
     }
@@ -71,7 +71,7 @@ struct Recipients {
     /// The notice shown when no reply can reach the customer. It offers to call them, or to give
     /// the case an address: one of the `known` ones from their profile, or a typed one.
     func missing(known: [String]) -> HTML {
-        guard record.noWay else { return #"<div id="unreached" hidden></div>"# }
+        guard record.unreachable else { return #"<div id="unreached" hidden></div>"# }
         let call: HTML =
             record.requester.phone.isEmpty
             ? .nothing
@@ -111,6 +111,6 @@ extension CaseOperation {
         guard form.given(Recipients.shown) != nil else {
             return inCopy(to: added, without: form.all(Recipients.without))
         }
-        return inCopy(to: added).withoutOtherCopies()
+        return inCopy(to: added).replacingCc()
     }
 }

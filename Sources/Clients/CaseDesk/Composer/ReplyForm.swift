@@ -13,11 +13,11 @@ struct ReplyForm: Sendable {
 
         var action: ActionName {
             switch self {
-            case .send, .keepOpen: .comment
-            case .resolve: .proposeSolution
+            case .send, .keepOpen: .reply
+            case .resolve: .resolve
             case .wait: .requestInfo
             case .note: .note
-            case .later: .scheduleReply
+            case .later: .sendLater
             }
         }
     }
@@ -26,7 +26,7 @@ struct ReplyForm: Sendable {
     let step: Step
     /// True if others changed the case while the agent wrote, so that nothing was sent.
     private(set) var collides = false
-    private var copies: CopyFields?
+    private var copies: CcFields?
     /// The steps of the macros that the user has chosen. A note has none.
     private(set) var steps = MacroSteps()
     private var sendAt = Date.distantPast
@@ -43,7 +43,7 @@ struct ReplyForm: Sendable {
         }
         if steps.isEmpty || stepsToRun.status == .pending { _ = form.required("text") }
         if step == .later { sendAt = SendLater.time(in: &form, now: now) }
-        if step != .note { copies = CopyFields(&form, besides: Recipients.chosen(in: values)) }
+        if step != .note { copies = CcFields(&form, besides: Recipients.chosen(in: values)) }
     }
 
     var isValid: Bool { form.isValid && !collides }
@@ -56,9 +56,9 @@ struct ReplyForm: Sendable {
         }
         let operation: CaseOperation =
             switch step {
-            case .send: .comment(text)
-            case .keepOpen: .comment(text, keepOpen: true)
-            case .resolve: .proposeSolution(message: text)
+            case .send: .reply(text)
+            case .keepOpen: .reply(text, keepOpen: true)
+            case .resolve: .resolve(message: text)
             case .wait: .requestInfo(text)
             case .note: .note(text)
             case .later: SendLater.operation(form.values, at: sendAt)
@@ -83,7 +83,7 @@ struct ReplyForm: Sendable {
 
     func collisionCheck(by writer: String) -> CollisionCheck {
         // A solution collides with the same changes as any other reply.
-        CollisionCheck(form.values, for: ActionName.comment.slug, by: writer)
+        CollisionCheck(form.values, for: ActionName.reply.slug, by: writer)
     }
 
     /// Finds, without sending, the refusals that can be foreseen. The agent then sees them before
@@ -112,7 +112,7 @@ struct ReplyForm: Sendable {
 
     mutating func reject(_ error: CaseClientError) {
         collides = error.kind == .staleVersion
-        guard !collides, !CopyFields.reject(error, in: &form) else { return }
+        guard !collides, !CcFields.reject(error, in: &form) else { return }
         if let step = refusedStep(error) {
             let reason = form.t.refusal(error, namesField: false)
             return form.reject(

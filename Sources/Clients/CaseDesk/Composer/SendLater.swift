@@ -22,7 +22,7 @@ struct SendLater: Component {
     private var t: Language { form.t }
 
     var isOffered: Bool {
-        record.allows(.scheduleReply) && record.scheduledReply?.isDraft != false
+        record.allows(.sendLater) && record.scheduledReply?.isDraft != false
     }
 
     var html: HTML {
@@ -37,15 +37,15 @@ struct SendLater: Component {
         }
         var statuses: [Field.Option] = [("", pends ? t("Set to Pending") : t("Keep the status"))]
         if pends { statuses.append(("keep-open", t("Keep open"))) }
-        if record.allows(.proposeSolution) {
+        if record.allows(.resolve) {
             statuses.append(("resolve", t("Resolve")))
         }
         var form = form
         if form["time"].isEmpty { form.values["time"] = ParkTime.morning }
         let label = t("Send later")
-        let due = Frame.time(record.answerDueMs)
+        let due = Frame.time(record.responseDueAtMs)
         let target: HTML? =
-            record.answerDueMs > 0
+            record.responseDueAtMs > 0
             ? #"<small class="soon">\#(t.markup("SLA target for a response: \(due)"))</small>"#
             : nil
         return """
@@ -85,7 +85,7 @@ struct SendLater: Component {
 
     static func operation(_ values: FormValues, at time: Date) -> CaseOperation {
         let then = values["then"]
-        return .scheduleReply(
+        return .sendLater(
             values["text"],
             at: time,
             resolves: then == "resolve",

@@ -9,7 +9,7 @@ import WebPages
 /// The three in the middle keep their places. One that is unavailable is grey, and says why when
 /// it is pressed.
 struct ActionBar: Component {
-    private static let fixed = [ActionName.proposeSolution.slug, "park", "transfer-to-queue"]
+    private static let fixed = [ActionName.resolve.slug, "park", "transfer-to-queue"]
 
     let forms: ActionForms
     /// True for the roles that work on cases. Others see only the buttons that they can press.
@@ -79,7 +79,7 @@ struct ActionBar: Component {
         guard isLive, button.action != "park" || record.status != .parked else {
             return t.words(for: .wrongStatus)
         }
-        if record.allows(.proposeSolution) { return t.words(for: .notOwner) }
+        if record.allows(.resolve) { return t.words(for: .notAssignee) }
         return t.words(for: record.allows(.note) ? .needsSupervisor : .wrongTeam)
     }
 }

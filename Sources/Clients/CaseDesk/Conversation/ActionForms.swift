@@ -46,14 +46,14 @@ struct ActionForms {
             && (!button.fields.contains(.agent) || !agents.isEmpty)
     }
 
-    /// True if no colleague has accepted the case, or if its owner is offline or an AI agent.
+    /// True if no colleague has accepted the case, or if its assignee is offline or an AI agent.
     private var mayTake: Bool {
         guard record.status != .assigned,
-            let owner = content.colleagues.first(where: { $0.name == record.owner })
+            let assignee = content.colleagues.first(where: { $0.name == record.assignee })
         else {
             return true
         }
-        return owner.role == .aiAgent || owner.presence == .offline
+        return assignee.role == .aiAgent || assignee.presence == .offline
     }
 
     /// The queues that the case can be transferred to. Queues whose team has no members are
@@ -64,16 +64,16 @@ struct ActionForms {
         return content.allQueues.filter { $0.name != record.queue && served.contains($0.team) }
     }
 
-    private var agents: [Principal] {
+    private var agents: [User] {
         content.colleagues.filter {
-            $0.name != record.owner && ($0.role == .agent || $0.role == .supervisor)
+            $0.name != record.assignee && ($0.role == .agent || $0.role == .supervisor)
         }
     }
 
     /// The other queues, and the teammates of the case's team. See `ActionRequest`.
     private var transferChoices: [Field.Option] {
-        // A supervisor assigns a case without an owner, so that it counts as no transfer.
-        let kind = record.owner.isEmpty && record.allows(.reassign) ? "assign" : "agent"
+        // A supervisor assigns a case without an assignee, so that it counts as no transfer.
+        let kind = record.assignee.isEmpty && record.allows(.reassign) ? "assign" : "agent"
         let teammates =
             record.allows(.transferToAgent)
             ? agents.filter { $0.teams.contains(record.team) } : []
@@ -91,10 +91,10 @@ struct ActionForms {
 
     /// The menu's second way to resolve a case, which takes a resolution note.
     var resolveWithNote: [HTML] {
-        guard var button = ActionButton.named(ActionName.proposeSolution.slug), offers(button)
+        guard var button = ActionButton.named(ActionName.resolve.slug), offers(button)
         else { return [] }
         (button.label, button.key, button.fields) = (Phrase("Resolve with a note"), "", [.note])
-        return [html(button, id: Self.noteFormID, path: "\(ActionName.proposeSolution.slug)?note")]
+        return [html(button, id: Self.noteFormID, path: "\(ActionName.resolve.slug)?note")]
     }
 
     /// `isNext` highlights the button as the usual next step.
@@ -125,9 +125,9 @@ struct ActionForms {
             )
         }
         guard !button.actsAtOnce, !button.fields.isEmpty else {
-            let resolves = button.action == ActionName.proposeSolution.slug ? " data-resolve" : ""
+            let resolves = button.action == ActionName.resolve.slug ? " data-resolve" : ""
             return wrapped(
-                "\(Frame.hidden("from", record.owner))<button \(hints)\(resolves)>\(label)</button>"
+                "\(Frame.hidden("from", record.assignee))<button \(hints)\(resolves)>\(label)</button>"
             )
         }
         let files = button.fields.contains(.text) ? MessageBody.filePicker(t) : nil
@@ -212,8 +212,8 @@ struct ActionForms {
     private var forwardChoices: [Field.Option] {
         let incoming =
             content.opened?.entries.filter {
-                $0.kind == .created && !$0.isByStaff && !$0.staffOnly
-                    || $0.kind == .comment && ($0.role == .requester || $0.author.type == .thirdParty)
+                $0.kind == .created && !$0.isByStaff && !$0.internal
+                    || $0.kind == .reply && ($0.role == .requester || $0.author.type == .thirdParty)
             } ?? []
         return incoming.suffix(Self.forwardChoicesMax).reversed().map {
             ("\($0.number)", String($0.shownText.prefix(40)))

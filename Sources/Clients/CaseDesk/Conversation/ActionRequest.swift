@@ -20,7 +20,7 @@ struct ActionRequest {
             form[kind] = parts.dropFirst().first ?? ""
             self.name = parts.first == "assign" ? "reassign" : "transfer-to-\(kind)"
         // A text marked as a note is saved as a note, regardless of the button pressed.
-        case ActionName.comment.slug, "request-info":
+        case ActionName.reply.slug, "request-info":
             self.name = values["kind"] == "note" ? "note" : name
         default: self.name = name
         }
@@ -40,7 +40,7 @@ struct ActionRequest {
                 .with {
                     $0.title = form.given("title")
                     $0.requesterName = form.given("name")
-                    $0.requesterAddress = form.given("address")
+                    $0.requesterEmail = form.given("address")
                     $0.requesterPhone = form.customersPhone
                     $0.priority = Priority(label: form["priority"])
                     $0.fields = form.given("field").map { [NamedValue($0, form["value"])] } ?? []
@@ -63,7 +63,7 @@ struct ActionRequest {
         default: break
         }
         let action = CaseOperation(named: name) { form[$0] }?.attaching(form.files)
-        return [ActionName.comment.slug, "request-info", ActionName.proposeSolution.slug].contains(
+        return [ActionName.reply.slug, "request-info", ActionName.resolve.slug].contains(
             name
         )
             ? action?.inCopy(form) : action

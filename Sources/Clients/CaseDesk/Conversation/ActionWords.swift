@@ -16,7 +16,7 @@ extension Case {
     }
 }
 
-extension CaseEntry {
+extension Entry {
     /// The action that changed the status. Nil for other entries.
     var actionName: ActionName? { action.isEmpty ? nil : ActionName(label: action) }
 }

@@ -7,9 +7,9 @@ import WebPages
 /// number, so that no URL holds a customer's words.
 struct ArticleLinks {
     private let log: ConversationLog
-    private let entries: [CaseEntry]
+    private let entries: [Entry]
 
-    init(_ log: ConversationLog, _ entries: [CaseEntry]) {
+    init(_ log: ConversationLog, _ entries: [Entry]) {
         (self.log, self.entries) = (log, entries)
     }
 
@@ -19,8 +19,8 @@ struct ArticleLinks {
     }
 
     /// "Save as article", for a reply that a person wrote without one.
-    static func save(_ entry: CaseEntry, in log: ConversationLog) -> HTML? {
-        guard log.editsArticles, entry.kind == .comment, entry.isByStaff, entry.role != .aiAgent,
+    static func save(_ entry: Entry, in log: ConversationLog) -> HTML? {
+        guard log.editsArticles, entry.kind == .reply, entry.isByStaff, entry.role != .aiAgent,
             !entry.isRedacted, !entry.text.isEmpty, entry.articles?.article == nil
         else { return nil }
         let t = log.t
@@ -31,18 +31,18 @@ struct ArticleLinks {
 
     /// Names the article that a reply quotes. If another was suggested first, the line offers to
     /// add the customer's question, so that the next suggestion is better.
-    func lines(below entry: CaseEntry) -> [HTML] {
+    func lines(below entry: Entry) -> [HTML] {
         guard let use = entry.articles, let article = use.article else { return [] }
         let t = log.t
         let title: HTML = """
-            <a class="link" href="/articles/\(article.id)/versions/\(article.version)" translate="no">\
-            \(article.title.isEmpty ? article.id : article.title)</a>
+            <a class="link" href="/articles/\(article.slug)/versions/\(article.version)" translate="no">\
+            \(article.title.isEmpty ? article.slug : article.title)</a>
             """
         var offer: HTML?
-        if log.editsArticles, entry.role != .aiAgent, use.suggested.first != article.id,
+        if log.editsArticles, entry.role != .aiAgent, use.suggested.first != article.slug,
             let question = entries.last(where: { $0.number < entry.number && $0.isQuestion })
         {
-            let path = Self.questionPath(of: article.id, in: log.record.id)
+            let path = Self.questionPath(of: article.slug, in: log.record.id)
             offer = """
                  · <a class="link" href="\(path)\(question.number)">\(t("Add this question to the article"))</a>
                 """
@@ -52,7 +52,7 @@ struct ArticleLinks {
     }
 }
 
-extension CaseEntry {
+extension Entry {
     /// Longer messages say more than thanks, so a page need not examine them.
     private static let courtesyBytesMax = 200
 
@@ -60,7 +60,7 @@ extension CaseEntry {
     /// a person" don't count, as in the suggestions.
     var isQuestion: Bool {
         guard !isRedacted, detail("automated") == nil else { return false }
-        guard role == .requester, [.comment, .interaction].contains(kind) else {
+        guard role == .requester, [.reply, .interaction].contains(kind) else {
             return kind == .created
         }
         return text.utf8.count > Self.courtesyBytesMax || !chat.isEmpty

@@ -114,11 +114,11 @@ extension DeskRoutes {
 
     private func message(_ session: Session, _ path: Parameters) async throws -> MessageBody {
         let (id, number) = try (path.require("case"), path.require("entry", as: UInt32.self))
-        let page = try await client.cases.history(
+        let page = try await client.cases.listEntries(
             CaseID(checking: id),
             after: UInt64(max(number, 1) - 1),
             pageSize: 1,
-            wholeTexts: true,
+            includeQuoted: true,
             options: CaseCallOptions(token: session.token)
         )
         guard let entry = page.entries.first, entry.number == number else {
@@ -142,17 +142,17 @@ extension DeskRoutes {
             throw CaseClientError(code: .notFound, kind: kind, message: "no such attachment")
         }
         let (options, range) = (CaseCallOptions(token: token), request.headers[.range])
-        let first = try await client.cases.file(
+        let first = try await client.cases.attachment(
             CaseID(checking: id),
             entry: entry,
             attachment: attachment,
             options: options
         )
-        guard let file = first.file else { throw HTTPError(.notFound) }
-        let sound = Sound.mediaType(of: first.content)
+        guard let file = first.attachment else { throw HTTPError(.notFound) }
+        let sound = AudioAttachment.mediaType(of: first.content)
         let type = sound ?? first.viewableType
-        let count = Int(file.byteCount)
-        let part = sound == nil ? nil : Sound.range(range, of: count)
+        let count = Int(file.size)
+        let part = sound == nil ? nil : AudioAttachment.range(range, of: count)
         let wanted = part ?? 0..<count
         let isPicture = type.hasPrefix("image/")
         let name =
@@ -176,7 +176,7 @@ extension DeskRoutes {
                     try await writer.write(ByteBuffer(bytes: bytes))
                     offset += chunk.content.count
                     guard chunk.more, offset < wanted.upperBound else { break }
-                    chunk = try await client.cases.file(
+                    chunk = try await client.cases.attachment(
                         CaseID(checking: id),
                         entry: entry,
                         attachment: attachment,

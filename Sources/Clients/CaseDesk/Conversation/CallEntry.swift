@@ -6,14 +6,14 @@ import WebPages
 struct CallEntry {
     let log: ConversationLog
     /// The entries of the call's events, oldest first. Never empty.
-    let events: [CaseEntry]
+    let events: [Entry]
     /// The call as its last event left it.
     let call: PhoneCall
 
     private var t: Language { log.t }
 
     /// Returns the calls of a history, each under the number of its first entry.
-    static func all(in entries: [CaseEntry], _ log: ConversationLog) -> [UInt64: CallEntry] {
+    static func all(in entries: [Entry], _ log: ConversationLog) -> [UInt64: CallEntry] {
         var calls: [UInt64: CallEntry] = [:]
         for events in Dictionary(grouping: entries, by: \.call?.id).values {
             guard let first = events.first, let call = events.last?.call else { continue }
@@ -54,7 +54,7 @@ struct CallEntry {
     /// A case that the call has joined keeps its title, so the entry says what is due.
     private var callBack: [String] {
         let record = log.record
-        let isDue = record.needsCallBack && record.channel != .call && record.call?.id == call.id
+        let isDue = record.needsCallBack && record.channel != .phone && record.call?.id == call.id
         return isDue && !call.isOutbound ? [t("Call back")] : []
     }
 
@@ -98,7 +98,7 @@ struct CallEntry {
     }
 }
 
-extension CaseEntry {
+extension Entry {
     /// True for the entries that a `CallEntry` shows. A case that a call's event created begins with
     /// an entry that says nothing.
     var isOfCall: Bool { call != nil || kind == .created && detail("event") != nil && text.isEmpty }

@@ -66,7 +66,7 @@ extension DeskPage.RejectedForm {
             form.given("to") == nil ? [:] : ["queue": "to", "agent": "to"]
         default:
             [
-                "reason": "reason", "requester_name": "name", "requester_address": "address",
+                "reason": "reason", "requester_name": "name", "requester_email": "address",
                 "requester_phone": "phone",
             ]
         }

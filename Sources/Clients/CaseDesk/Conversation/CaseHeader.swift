@@ -4,7 +4,7 @@ import Foundation
 import Translations
 import WebPages
 
-/// The two lines above a conversation: the title with the next deadline, and the status and owner
+/// The two lines above a conversation: the title with the next deadline, and the status and assignee
 /// with the buttons.
 struct CaseHeader: Component {
     let session: Session
@@ -19,9 +19,9 @@ struct CaseHeader: Component {
     private var content: Desk.Content { forms.content }
 
     var html: HTML {
-        let name = t.staffName(content.name(of: record.owner))
-        let owner: HTML =
-            record.owner.isEmpty
+        let name = t.staffName(content.name(of: record.assignee))
+        let assignee: HTML =
+            record.assignee.isEmpty
             ? #"<span class="soft cut unowned">· \#(t("Unassigned", context: "case"))</span>"#
             : #"<b class="cut">· \#(name)</b>"#
         let bar = ActionBar(
@@ -33,7 +33,7 @@ struct CaseHeader: Component {
             <header><a class="button icon bare back" href="/desk/\(content.view.address)" aria-label="\(t("Back to the list"))">\
             \(Icon.back.html())</a><h1>\(title)</h1><span id="number" class="soft" translate="no">\(record.number)</span>
             <div id="moves" data-case="\(record.id)" data-version="\(record.version)">
-            <div class="facts">\(Icon.of(record.channel).html(t.word(for: record.channel)))\(record.unverifiedMark(t))\(Frame.status(record.status, t)) \(owner)</div>
+            <div class="facts">\(Icon.of(record.channel).html(t.word(for: record.channel)))\(record.unverifiedMark(t))\(Frame.status(record.status, t)) \(assignee)</div>
             \(CaseDeadline(session: session, record: record))\(bar)</div>\(viewers)
             <a class="button icon bare about-case" href="#about" aria-label="\(details)" title="\(details)">\
             \(Icon.person.html())</a>\(hint)</header>
@@ -67,19 +67,19 @@ struct CaseDeadline: Component {
         func line(_ cssClass: String, _ icon: Icon, _ text: HTML) -> HTML {
             #"<span class="\#(cssClass)">\#(icon.html()) \#(text)</span>"#
         }
-        if let alert = record.helpCalls.first {
+        if let alert = record.alerts.first {
             return line("late", .warning, "\(t.alert(alert.reason))")
         }
         let target = SLADeadline.all(of: record).min { $0.at < $1.at }
         if let target, record.status != .parked {
             return line(target.cssClass(at: session.now), .clock, target.text(t, at: session.now))
         }
-        if record.noAnswer { return line("soon", .clock, "\(t("No reply came"))") }
+        if record.replyTimedOut { return line("soon", .clock, "\(t("No reply came"))") }
         let waiting = record.waitingSinceMs.map {
-            line("soft", .clock, Moment.waiting(since: $0, t, session.now).html)
+            line("soft", .clock, RelativeTime.waiting(since: $0, t, session.now).html)
         }
-        guard record.dueAtMs > 0 else { return waiting }
-        let time = Frame.time(record.dueAtMs)
+        guard record.nextTimerAtMs > 0 else { return waiting }
+        let time = Frame.time(record.nextTimerAtMs)
         return switch record.status {
         case .assigned: line("soon", .clock, t.markup("Accept by \(time)"))
         case .parked: line("soft", .clock, t.markup("Parked until \(time)"))
@@ -104,8 +104,8 @@ struct SLADeadline {
     static func all(of record: Case) -> [SLADeadline] {
         let reply: Target = record.firstResponseAtMs > 0 ? .nextReply : .firstResponse
         return [
-            SLADeadline(target: reply, at: record.answerDueMs),
-            SLADeadline(target: .resolution, at: record.solutionDueMs),
+            SLADeadline(target: reply, at: record.responseDueAtMs),
+            SLADeadline(target: .resolution, at: record.resolutionDueAtMs),
         ].filter { $0.at > 0 }
     }
 

@@ -42,7 +42,7 @@ struct CasePane {
             client: client,
             rejection: rejection
         )
-        let facts = CaseFacts(session: session, opened: opened, forms: forms)
+        let facts = PropertiesPanel(session: session, opened: opened, forms: forms)
         let header = CaseHeader(
             session: session,
             forms: forms,

@@ -16,7 +16,7 @@ struct CollisionCheck {
     /// True if the user typed text for this action, or judged the last message. Other actions, such
     /// as "Accept", run even if the case has new messages.
     let isWritten: Bool
-    /// The principal who submitted the form.
+    /// The user who submitted the form.
     let writer: String
 
     /// `form` holds the values submitted for `action`.
@@ -24,12 +24,12 @@ struct CollisionCheck {
         begun = UInt64(form["version"]) ?? 0
         seen = UInt64(form["seen"]) ?? 0
         isWritten =
-            action == ActionName.proposeSolution.slug
+            action == ActionName.resolve.slug
             || ActionButton.named(action)?.fields.isEmpty != true
         self.writer = writer
     }
 
-    func contains(_ entry: CaseEntry) -> Bool {
+    func contains(_ entry: Entry) -> Bool {
         guard entry.version > begun, entry.author.id != writer else { return false }
         // An assignment has an entry of its own, and a declined case is free for anybody.
         let isOffer = entry.newValue == CaseStatus.assigned.label || entry.actionName == .decline
@@ -38,20 +38,20 @@ struct CollisionCheck {
             ? !entry.newValue.isEmpty && entry.newValue != writer
             : entry.kind == .status && !isOffer
         switch entry.role {
-        case .aiAgent: return isWritten && entry.kind == .comment
+        case .aiAgent: return isWritten && entry.kind == .reply
         case .agent, .supervisor, .integration:
             // The user must see a change of requester before submitting. Otherwise their reply
             // could go to the wrong customer.
             let isExchange = entry.kind == .field && entry.field == "requester"
             // An integration's notes come all the time, and answer nobody.
             let isNote = entry.kind == .note && entry.role != .integration
-            return isTransition || isExchange || (isWritten && (entry.kind == .comment || isNote))
+            return isTransition || isExchange || (isWritten && (entry.kind == .reply || isNote))
         case .requester:
-            return entry.version > seen && (isTransition || (isWritten && entry.kind == .comment))
+            return entry.version > seen && (isTransition || (isWritten && entry.kind == .reply))
         // Show new mail from a third party before the user's text is submitted. Skip the help
         // desk's automatic acknowledgements.
         case .intake:
-            return entry.version > seen && isWritten && entry.kind == .comment
+            return entry.version > seen && isWritten && entry.kind == .reply
                 && entry.author.type == .thirdParty
         default: return false
         }
@@ -107,7 +107,7 @@ extension Desk {
     }
 }
 
-extension CaseEntry {
+extension Entry {
     /// True if the entry's actor is an agent, a supervisor or an AI agent.
     var isByStaff: Bool { [.agent, .supervisor, .aiAgent].contains(role) }
     /// True if the entry's actor is staff or an integration.

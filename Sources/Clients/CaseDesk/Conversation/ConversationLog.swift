@@ -11,7 +11,7 @@ struct ConversationLog {
     let record: Case
     /// The customer's name.
     let customer: String
-    /// Returns a colleague's display name, given their principal.
+    /// Returns a colleague's display name, given their user.
     let name: (String) -> String
     /// The help desk's queues, for their display names.
     let queues: [Queue]
@@ -49,7 +49,7 @@ struct ConversationLog {
     }
 
     private struct Step {
-        let entry: CaseEntry
+        let entry: Entry
         let text: HTML
     }
 
@@ -59,33 +59,32 @@ struct ConversationLog {
         "entry-\(entry)" + (id.map { "-\($0)" } ?? "")
     }
 
-    func id(of entry: CaseEntry) -> String {
+    func id(of entry: Entry) -> String {
         Self.anchor(entry.number, ofMerged: isOfMergedCase ? record.id : nil)
     }
 
     /// Renders the list items. The first message that `reader` has not read gets `data-unread`.
-    func entries(_ entries: [CaseEntry], for reader: String? = nil) -> [HTML] {
+    func entries(_ entries: [Entry], for reader: String? = nil) -> [HTML] {
         let range = entries.indices.dropFirst(isContinuation ? 1 : 0)
         let before = isContinuation ? [] : linksBefore
         return before + self.entries(entries, in: range, for: reader) + linksAfter
     }
 
     /// The list's attribute that says where `entries` begin.
-    func place(of entries: [CaseEntry]) -> HTML {
+    func place(of entries: [Entry]) -> HTML {
         guard let first = entries.first else { return .nothing }
         return isContinuation
             ? #" data-after="\#(id(of: first))""# : #" data-first="\#(first.number)""#
     }
 
     /// Renders the entries in `range`. The others tell of their deliveries and calls.
-    func entries(_ entries: [CaseEntry], in range: Range<Int>, for reader: String? = nil) -> [HTML]
-    {
+    func entries(_ entries: [Entry], in range: Range<Int>, for reader: String? = nil) -> [HTML] {
         let reports = Dictionary(grouping: entries.filter { $0.kind == .delivery }, by: \.entry)
         // The cluster does not record reading. A message counts as read if the reader has written
         // since, or a colleague has answered it.
         var readUpTo = reader.map { reader in
             entries.last {
-                $0.kind == .comment && $0.isByStaff || $0.kind == .note && $0.author.id == reader
+                $0.kind == .reply && $0.isByStaff || $0.kind == .note && $0.author.id == reader
             }?.number ?? 0
         }
         if let read = readUpTo,
@@ -99,7 +98,7 @@ struct ConversationLog {
         let calls = CallEntry.all(in: entries, self)
         var lines: [HTML] = []
         var steps: [Step] = []
-        var chat = ChatLines(self, after: isContinuation ? entries.first : nil)
+        var chat = ChatMessageList(self, after: isContinuation ? entries.first : nil)
         let (articles, handOvers) = (
             ArticleLinks(self, entries), HandOverCard.all(in: entries, self)
         )
@@ -135,7 +134,7 @@ struct ConversationLog {
                 lines += chat.end()
                 let step = Step(entry: entry, text: text)
                 // The customer's verdicts are never folded away.
-                if entry.kind == .survey || entry.actionName == .rejectSolution {
+                if entry.kind == .rating || entry.actionName == .rejectSolution {
                     lines += folded(steps) + folded([step], mark: mark)
                     if isFirstUnread { readUpTo = nil }
                     steps = []
@@ -166,7 +165,7 @@ struct ConversationLog {
 
     private func links(_ isThere: (LinkKind?) -> Bool) -> [HTML] {
         record.links.filter { isThere($0.kind) && $0.entry == 0 }.map { link in
-            let other = Frame.link(to: link.caseID, link.number.label)
+            let other = Frame.link(to: link.id, link.number.label)
             let words =
                 switch link.kind {
                 case .followUpOf: t.markup("Follow-up to case \(other)")
@@ -180,11 +179,11 @@ struct ConversationLog {
 
     // MARK: Words
 
-    private func said(_ entry: CaseEntry, _ mark: HTML?, reports: [CaseEntry]) -> HTML? {
+    private func said(_ entry: Entry, _ mark: HTML?, reports: [Entry]) -> HTML? {
         switch entry.kind {
         // The cluster notes in English why it released a case. An event says the same.
         case .note where entry.role == .system && entry.channel == nil: return nil
-        case .created, .comment, .interaction, .note, .review:
+        case .created, .reply, .interaction, .note, .review:
             guard !entry.chat.isEmpty else { return text(of: entry, mark, reports) }
             let lines = entry.chat.enumerated().map { index, line in
                 said(line, index == 0 ? mark : nil, of: entry)
@@ -193,14 +192,14 @@ struct ConversationLog {
         case .delivery where !entry.text.isEmpty:
             let recipient = entry.to.first ?? ""
             return """
-                <li class="entry event late"\(mark)>\(Icon.warning.html())<div>\(t("Not delivered to \(recipient)")) · \(Frame.time(entry.atMs))\
+                <li class="entry event late"\(mark)>\(Icon.warning.html())<div>\(t("Not delivered to \(recipient)")) · \(Frame.time(entry.createdAtMs))\
                 \(Frame.technicalDetails(entry.text, t, id: "failure-\(record.id)-\(entry.number)"))</div></li>
                 """
         default: return nil
         }
     }
 
-    private func text(of entry: CaseEntry, _ mark: HTML?, _ reports: [CaseEntry]) -> HTML {
+    private func text(of entry: Entry, _ mark: HTML?, _ reports: [Entry]) -> HTML {
         let side = side(of: entry)
         let author = author(entry)
         // An address in brackets gives no initials.
@@ -208,29 +207,29 @@ struct ConversationLog {
         let mentions = NoteMentions(entry: entry, name: name)
         let body = MessageBody(t: t, caseID: record.id, entry: entry, highlighted: mentions.text)
         return """
-            <li class="entry\(side.cssClass)" data-number="\(entry.number)"\(mark)>\(face)<header><b>\(author)</b>\(Frame.time(entry.arrivedAtMs > 0 ? entry.arrivedAtMs : entry.atMs))
+            <li class="entry\(side.cssClass)" data-number="\(entry.number)"\(mark)>\(face)<header><b>\(author)</b>\(Frame.time(entry.arrivedAtMs > 0 ? entry.arrivedAtMs : entry.createdAtMs))
             \(channel(of: entry))<span>\(remarks(entry, side).joined(separator: " · "))</span>\(origin)\(warning(entry))\(ArticleLinks.save(entry, in: self))\(delivery(of: entry, reports))</header>
-            \(Addressees(entry).markup(t))\(body.html)\(mentions.warning(t))\(delay(of: entry))\(senders?.html(below: entry) ?? .nothing)</li>
+            \(RecipientList(entry).markup(t))\(body.html)\(mentions.warning(t))\(delay(of: entry))\(senders?.html(below: entry) ?? .nothing)</li>
             """
     }
 
     /// Renders one chat message.
-    private func said(_ line: ChatLine, _ mark: HTML?, of entry: CaseEntry) -> HTML {
+    private func said(_ line: ChatMessage, _ mark: HTML?, of entry: Entry) -> HTML {
         let (isOurs, isFormer) = (line.role != .requester, isFromBeforeChange(entry))
         let doubt: HTML? = isOurs ? nil : entry.unverifiedMark(t)
         let role: HTML? = line.role == .aiAgent ? "<span>\(t("AI agent"))</span>" : nil
         let author = isOurs || isFormer ? line.name : customer
         return """
-            <li class="entry\(isOurs ? " us" : "")"\(mark)>\(Frame.face(author, isOurs: isOurs))<header><b>\(author)</b>\(Frame.time(line.atMs))
+            <li class="entry\(isOurs ? " us" : "")"\(mark)>\(Frame.face(author, isOurs: isOurs))<header><b>\(author)</b>\(Frame.time(line.createdAtMs))
             \(Icon.chat.html(t("Chat")))\(role)\(origin)\(doubt)</header><p class="text">\(MessageBody.blocks(of: line.text))</p></li>
             """
     }
 
     /// Returns the side of the conversation that an entry belongs to. An incoming mail is never
     /// `.ours`, because its sender can claim any address.
-    private func side(of entry: CaseEntry) -> Side {
+    private func side(of entry: Entry) -> Side {
         if entry.detail("automated") != nil { return .machine }
-        if entry.channel == .call || entry.role == .system { return .ours }
+        if entry.channel == .phone || entry.role == .system { return .ours }
         if entry.kind == .review { return .notes }
         if entry.kind == .note { return entry.role == .intake ? .machine : .notes }
         if entry.kind == .created {
@@ -240,25 +239,25 @@ struct ConversationLog {
         return entry.role == .requester || entry.role == .intake ? .theirs : .ours
     }
 
-    private func isFromBeforeChange(_ entry: CaseEntry) -> Bool { entry.number < customerChangedAt }
+    private func isFromBeforeChange(_ entry: Entry) -> Bool { entry.number < customerChangedAt }
 
     /// Warns of a mail that failed the sender check, or claims one of our addresses without proof,
     /// and of an unverified customer's message.
-    private func warning(_ entry: CaseEntry) -> HTML {
+    private func warning(_ entry: Entry) -> HTML {
         guard entry.detail("sender_warning") != nil else {
             return entry.unverifiedMark(t) ?? .nothing
         }
         return #"<span class="late">\#(Icon.warning.html()) \#(t("Unverified sender"))</span>"#
     }
 
-    func author(_ entry: CaseEntry) -> String {
+    func author(_ entry: Entry) -> String {
         if entry.author.byLink {
             let isNamed = !record.requester.name.isEmpty && !isFromBeforeChange(entry)
             return isNamed
                 ? t("\(customer) (via the link sent to \(entry.author.email))")
                 : t("\(entry.author.email) (via email link)")
         }
-        if entry.channel == .call {
+        if entry.channel == .phone {
             return entry.detail("agent").map(name) ?? t("Call record")
         }
         switch entry.role {
@@ -278,13 +277,13 @@ struct ConversationLog {
         }
     }
 
-    private func channel(of entry: CaseEntry) -> HTML {
+    private func channel(of entry: Entry) -> HTML {
         guard let channel = entry.channel else { return .nothing }
         return Icon.of(channel).html(t.word(for: channel))
     }
 
     /// The labels next to the author, such as "Internal note".
-    private func remarks(_ entry: CaseEntry, _ side: Side) -> [String] {
+    private func remarks(_ entry: Entry, _ side: Side) -> [String] {
         var remarks: [String] = []
         if entry.kind == .review { remarks.append(t("Review: \(entry.newValue) out of 5")) }
         if side == .notes { remarks.append(t("Internal note")) }
@@ -303,7 +302,7 @@ struct ConversationLog {
         return remarks
     }
 
-    private func delivery(of entry: CaseEntry, _ reports: [CaseEntry]) -> HTML {
+    private func delivery(of entry: Entry, _ reports: [Entry]) -> HTML {
         // A bounce can follow the relay's acceptance. A failed copy has only its own line.
         if reports.contains(where: { !$0.text.isEmpty && $0.to == entry.to }) {
             return #"<span class="late push">\#(Icon.warning.html()) \#(t("Not delivered"))</span>"#
@@ -317,14 +316,14 @@ struct ConversationLog {
         guard let mail = record.deliveries.first(where: { $0.entry == entry.number }) else {
             return .nothing
         }
-        return mail.problem.isEmpty
+        return mail.error.isEmpty
             ? #"<span class="push" data-unsettled>\#(Icon.clock.html()) \#(t("Sending"))</span>"#
             : #"<span class="soon push" data-unsettled>\#(Icon.clock.html()) \#(t("Delayed, still trying"))</span>"#
     }
 
     /// The reason why an entry's email has not left yet.
-    private func delay(of entry: CaseEntry) -> HTML? {
-        let problem = record.deliveries.first { $0.entry == entry.number }?.problem
+    private func delay(of entry: Entry) -> HTML? {
+        let problem = record.deliveries.first { $0.entry == entry.number }?.error
         return Frame.technicalDetails(problem ?? "", t, id: "delay-\(record.id)-\(entry.number)")
     }
 
@@ -333,12 +332,14 @@ struct ConversationLog {
     /// Collapses consecutive events into one expandable line.
     private func folded(_ steps: [Step], mark: HTML? = nil) -> [HTML] {
         guard let last = steps.last else { return [] }
-        let time = Frame.time(last.entry.atMs)
+        let time = Frame.time(last.entry.createdAtMs)
         guard steps.count > 1 else {
             return [#"<li class="entry event"\#(mark)><span>\#(last.text) · \#(time)</span></li>"#]
         }
         let all = steps.dropFirst().reduce(steps[0].text) { "\($0) · \($1.text)" as HTML }
-        let lines = steps.map { "<li>\($0.text) · \(Frame.time($0.entry.atMs))</li>" as HTML }
+        let lines = steps.map {
+            "<li>\($0.text) · \(Frame.time($0.entry.createdAtMs))</li>" as HTML
+        }
         return [
             """
             <li class="entry event"><details id="steps-\(record.id)-\(steps[0].entry.number)"><summary class="row">\(Icon.down.html())<span class="cut">\(all)</span>

@@ -29,7 +29,7 @@ extension CustomField {
     }
 }
 
-extension CaseFacts {
+extension PropertiesPanel {
     /// The defined custom fields, and after them the values whose definitions have been removed.
     var customFields: [(String, HTML)] {
         let values = opened.record.fields

@@ -8,9 +8,9 @@ import WebPages
 /// Words one event of a case's history as a sentence.
 struct EventLine {
     let log: ConversationLog
-    let entry: CaseEntry
+    let entry: Entry
     /// The status change of the same command, which has its action and its reason.
-    let transition: CaseEntry?
+    let transition: Entry?
 
     private var t: Language { log.t }
     private var actor: String { log.author(entry) }
@@ -26,7 +26,7 @@ struct EventLine {
         guard let sentence else { return nil }
         let reason = entry.kind == .assignment ? transition?.text ?? "" : entry.text
         // The cluster stores its own reasons in English. The sentence says the same.
-        let isMessage = entry.kind == .comment || entry.kind == .scheduledReply
+        let isMessage = entry.kind == .reply || entry.kind == .scheduledReply
         let hasReason = !isAutomatic && !reason.isEmpty && !isMessage
         return hasReason ? "\(sentence) <q>\(reason)</q>" : sentence
     }
@@ -35,20 +35,20 @@ struct EventLine {
         switch (entry.kind, entry.field) {
         case (.created, _) where entry.isByStaff && entry.text.isEmpty:
             t.markup("Created by \(actor)")
-        case (.comment, _) where entry.role == .intake && entry.author.type == .system:
+        case (.reply, _) where entry.role == .intake && entry.author.type == .system:
             acknowledgement
-        case (.comment, _) where isAutomatic && entry.text.isEmpty:
+        case (.reply, _) where isAutomatic && entry.text.isEmpty:
             t.markup("Reminder sent to the customer")
         case (.status, "status"): statusChange
-        case (.status, "help"): "\(t.alert(HelpReason(label: entry.newValue)))"
+        case (.status, "help"): "\(t.alert(AlertReason(label: entry.newValue)))"
         case (.status, "helped"): t.markup("Supervisor alert dismissed by \(actor)")
         case (.status, "escalation"): escalation
         case (.status, "parked"): parking
         case (.status, "waiting") where entry.newValue != "requester":
             t.markup("\(actor) is waiting on \(entry.newValue)")
         case (.assignment, _)
-        where transition?.actionName == .takeBack || transition?.actionName == .escalate: nil
-        case (.assignment, "owner") where !entry.newValue.isEmpty: assignment
+        where transition?.actionName == .undoTransfer || transition?.actionName == .escalate: nil
+        case (.assignment, "assignee") where !entry.newValue.isEmpty: assignment
         case (.assignment, "queue"):
             isAutomatic || entry.role == .intake
                 ? t.markup("Transferred to \(log.queues.title(of: entry.newValue))")
@@ -62,7 +62,7 @@ struct EventLine {
                 : t.markup("Scheduled reply not sent")
         case (.scheduledReply, "discarded"): t.markup("Scheduled reply removed by \(actor)")
         case (.field, _): fieldChange
-        case (.survey, _):
+        case (.rating, _):
             t.markup("\(actor) gave a satisfaction rating of \(entry.newValue) out of 5")
         case (.redaction, "words"): t.markup("Words were redacted by \(actor)")
         case (.redaction, _):
@@ -89,13 +89,13 @@ struct EventLine {
     }
 
     private var assignment: HTML {
-        let owner = log.name(entry.newValue)
-        if isAutomatic { return t.markup("Auto-assigned to \(owner)") }
+        let assignee = log.name(entry.newValue)
+        if isAutomatic { return t.markup("Auto-assigned to \(assignee)") }
         // The phone system assigns a case to the agent who answers. The built-in AI agent takes one
         // in its customer's command.
         return entry.newValue == entry.author.id || entry.role == .intake
             || entry.role == .requester
-            ? t.markup("Assigned to \(owner)") : t.markup("Assigned to \(owner) by \(actor)")
+            ? t.markup("Assigned to \(assignee)") : t.markup("Assigned to \(assignee) by \(actor)")
     }
 
     private var statusChange: HTML? {
@@ -105,15 +105,15 @@ struct EventLine {
             isAutomatic
                 ? t.markup("Returned to the queue because it was not accepted in time")
                 : t.markup("Declined by \(actor)")
-        case .release: t.markup("Returned to the queue because its owner is unavailable")
-        case .takeBack: t.markup("Taken back by \(actor)")
+        case .release: t.markup("Returned to the queue because its assignee is unavailable")
+        case .undoTransfer: t.markup("Taken back by \(actor)")
         case .resume:
             isAutomatic ? t.markup("Resumed automatically") : t.markup("Resumed by \(actor)")
-        case .noAnswer where entry.newValue == CaseStatus.new.label:
-            t.markup("Returned to the queue because its owner is unavailable")
-        case .noAnswer where entry.newValue != CaseStatus.escalated.label:
+        case .noReply where entry.newValue == CaseStatus.new.label:
+            t.markup("Returned to the queue because its assignee is unavailable")
+        case .noReply where entry.newValue != CaseStatus.escalated.label:
             t.markup("Resumed because no reply came")
-        case .proposeSolution: t.markup("Resolved by \(actor)")
+        case .resolve: t.markup("Resolved by \(actor)")
         case .acceptSolution: t.markup("Solution accepted by \(actor)")
         case .rejectSolution: t.markup("Solution rejected by \(actor)")
         case .reopen: t.markup("Reopened by \(actor)")
@@ -141,10 +141,10 @@ struct EventLine {
     }
 
     private var escalation: HTML {
-        if isAutomatic, entry.handOver == .late {
+        if isAutomatic, entry.handOver == .timeout {
             return t.markup("Escalated because the AI agent did not answer in time")
         }
-        if isAutomatic, entry.handOver == .silence {
+        if isAutomatic, entry.handOver == .noReply {
             return t.markup("Escalated because no reply came")
         }
         if isAutomatic || entry.role == .requester { return t.markup("Escalated automatically") }
@@ -175,7 +175,7 @@ struct EventLine {
             return switch SenderKind(label: new) {
             case .customer: t.markup("\(old) added as the customer's address by \(actor)")
             case .participant: t.markup("\(old) added as Cc by \(actor)")
-            case .machine: t.markup("\(old) marked as an automated sender by \(actor)")
+            case .automated: t.markup("\(old) marked as an automated sender by \(actor)")
             default: t.markup("\(old) unmarked by \(actor)")
             }
         case LinkKind.mergedInto.label where new.isEmpty:
@@ -207,10 +207,10 @@ struct EventLine {
 
 extension Language {
     /// Says that supervisors are alerted, and why.
-    func alert(_ reason: HelpReason?) -> String {
+    func alert(_ reason: AlertReason?) -> String {
         switch reason {
-        case .answerLate: self("Supervisor alert: reply overdue")
-        case .solutionLate: self("Supervisor alert: resolution overdue")
+        case .responseOverdue: self("Supervisor alert: reply overdue")
+        case .resolutionOverdue: self("Supervisor alert: resolution overdue")
         case .urgent: self("Supervisor alert: urgent")
         case nil: self("Supervisor alert")
         }

@@ -6,13 +6,13 @@ import WebPages
 /// An escalation and its summary as one note, so that the person who takes over reads it first.
 struct HandOverCard {
     let log: ConversationLog
-    let escalation: CaseEntry
+    let escalation: Entry
     /// The escalation's note. An AI agent's hand-over without one has the summary as its own text.
-    let summary: CaseEntry
+    let summary: Entry
 
     /// Returns the cards by the case version of their command. An escalation without a summary has
     /// none, and stays a line among the events.
-    static func all(in entries: [CaseEntry], _ log: ConversationLog) -> [UInt64: HandOverCard] {
+    static func all(in entries: [Entry], _ log: ConversationLog) -> [UInt64: HandOverCard] {
         var cards: [UInt64: HandOverCard] = [:]
         let escalations = Dictionary(
             entries.filter { $0.kind == .status && $0.field == "escalation" }.map {
@@ -30,7 +30,7 @@ struct HandOverCard {
         return cards
     }
 
-    func contains(_ entry: CaseEntry) -> Bool {
+    func contains(_ entry: Entry) -> Bool {
         entry.number == summary.number || entry.number == escalation.number
     }
 
@@ -44,7 +44,7 @@ struct HandOverCard {
         let reason = escalation.handOver.map { "<b>\(t.word(for: $0))</b> · " as HTML }
         return """
             <li class="entry note handover"\(mark)>\(Icon.escalated.html())<header><b>\(t("Escalation summary"))</b>\
-            \(Frame.time(summary.atMs))<span>\(t("Internal note"))</span>\(log.origin)</header>\
+            \(Frame.time(summary.createdAtMs))<span>\(t("Internal note"))</span>\(log.origin)</header>\
             <small>\(reason)\(sentence)</small>\(MessageBody(t: t, caseID: log.record.id, entry: summary).html)</li>
             """
     }

@@ -7,7 +7,7 @@ struct MergedCases: Sendable {
     /// The number of merged cases that a conversation shows. Each costs two calls.
     static let shownMax = 16
 
-    var shown: [(record: Case, entries: [CaseEntry])] = []
+    var shown: [(record: Case, entries: [Entry])] = []
     /// The linked cases that the user may not read, or that exceed `shownMax`.
     var unread: [CaseLink] = []
 
@@ -23,7 +23,7 @@ extension Desk {
         var reads = 0
         while let link = links.popFirst() {
             reads += 1
-            guard reads <= MergedCases.shownMax, let record = try await visible(link.source.caseID)
+            guard reads <= MergedCases.shownMax, let record = try await visible(link.source.id)
             else {
                 found.unread.append(link.source)
                 continue
@@ -40,11 +40,11 @@ extension Desk {
 /// A case and the cases that are merged into it, as one conversation in the order of time.
 struct MergedConversation: Component {
     let log: ConversationLog
-    let entries: [CaseEntry]
+    let entries: [Entry]
     let merged: MergedCases
     /// The customer of the open case. Nil for an AI agent.
     let customer: Customer?
-    /// The principal whose first unread message is marked.
+    /// The user whose first unread message is marked.
     let reader: String
     let view: DeskView
     let client: CaseClient
@@ -56,7 +56,7 @@ struct MergedConversation: Component {
             return "\(log.entries(entries, for: reader))\(leftCopies)"
         }
         let unread = merged.unread.map { link -> HTML in
-            let other = Frame.link(to: link.caseID, link.number.label)
+            let other = Frame.link(to: link.id, link.number.label)
             let words = t.markup(
                 "Case \(other) was merged into this one, and is not shown here."
             )
@@ -71,7 +71,7 @@ struct MergedConversation: Component {
         merged.shown.flatMap { record, _ in
             record.links.filter { $0.kind == .followedUpBy }.map { link -> HTML in
                 let words = t.markup(
-                    "“\(record.title)” continues in case \(Frame.link(to: link.caseID, link.number.label))"
+                    "“\(record.title)” continues in case \(Frame.link(to: link.id, link.number.label))"
                 )
                 return #"<li class="entry event"><span>\#(words)</span></li>"#
             }
@@ -83,7 +83,7 @@ struct MergedConversation: Component {
     private var leftCopies: [HTML] {
         let (record, link) = (log.record, LinkKind.mergedFrom.label)
         guard record.allows(.markSender) else { return [] }
-        let repliedAt = entries.last { $0.kind == .comment && $0.isByStaff }?.number ?? 0
+        let repliedAt = entries.last { $0.kind == .reply && $0.isByStaff }?.number ?? 0
         let undos = entries.filter {
             $0.field == link && $0.newValue.isEmpty && $0.number > repliedAt
         }
@@ -93,12 +93,11 @@ struct MergedConversation: Component {
                 before.last { $0.field == link && $0.newValue == undo.oldValue }?.number ?? 0
             return before.filter { $0.field == "sender" && $0.number > mergedAt }.map(\.oldValue)
         }
-        return record.senders.filter { $0.kind == .participant && marked.contains($0.address) }.map
-        {
+        return record.senders.filter { $0.kind == .participant && marked.contains($0.email) }.map {
             """
             <li class="entry event"><form class="row sender" method="post" action="/cases/\(record.id)/mark-sender?left" data-live>\
-            \(ActionForms.frame(record, view, client, hasVersion: false))\(Frame.hidden("address", $0.address))\
-            <span class="soon">\(t("The merge is undone, but \($0.address) still gets your replies."))</span>\
+            \(ActionForms.frame(record, view, client, hasVersion: false))\(Frame.hidden("address", $0.email))\
+            <span class="soon">\(t("The merge is undone, but \($0.email) still gets your replies."))</span>\
             <button name="as" value="\(SenderKind.other.label)">\(t("Remove from Cc"))</button></form></li>
             """
         }
@@ -112,7 +111,7 @@ struct MergedConversation: Component {
         let order = parts.enumerated().flatMap { part, entries in
             // Only the open case shows its events.
             entries.indices.filter { part == 0 || entries[$0].isMessage || entries[$0].isMerge }
-                .map { (at: entries[$0].atMs, part: part, index: $0) }
+                .map { (at: entries[$0].createdAtMs, part: part, index: $0) }
         }.sorted { $0 < $1 }
         var runs: [Run] = []
         for (_, part, index) in order {
@@ -147,7 +146,7 @@ struct MergedConversation: Component {
         let title = Frame.link(to: record.id, record.title)
         let words = t.markup("\(other.author(first)) merged “\(title)” into this conversation")
         return """
-            <li class="entry event merge">\(Icon.merge.html())<div class="row sender"><span>\(words) · \(Frame.time(first.atMs))</span>\
+            <li class="entry event merge">\(Icon.merge.html())<div class="row sender"><span>\(words) · \(Frame.time(first.createdAtMs))</span>\
             \(undoButton(record))</div>\(copyButton(record))</li>
             """
     }
@@ -182,7 +181,7 @@ struct MergedConversation: Component {
     /// Offers the address of the customer's merged case, if the open case has no way to them.
     private func addressButton(_ source: Case) -> HTML? {
         let (target, address) = (log.record, source.replyAddress)
-        guard target.noWay, target.allows(.update), !address.isEmpty else { return nil }
+        guard target.unreachable, target.allows(.update), !address.isEmpty else { return nil }
         return """
             <form class="row sender" method="post" action="/cases/\(target.id)/add-address?\(source.id)" data-live>\
             \(ActionForms.frame(target, view, client, hasVersion: false))\(Frame.hidden("address", address))\
@@ -235,28 +234,28 @@ extension Case {
     /// True if the case has not ended, so that another one can be merged into it.
     var takesMerge: Bool { !hasEnded && status != .deleted }
 
-    var replyAddress: String { answersTo.isEmpty ? requester.address : answersTo }
+    var replyAddress: String { replyTo.isEmpty ? requester.email : replyTo }
 
     /// Whether the case names one of the customer's identities. An address that was only typed is none.
     func belongs(to customer: Customer?) -> Bool {
-        customer?.identities.contains(requester.principal.rawValue) == true
+        customer?.identities.contains(requester.identity.rawValue) == true
     }
 
     /// Whether this case's customer gets none of the replies that are written on `target`.
     func isLeftOut(of target: Case) -> Bool {
         guard !replyAddress.isEmpty else {
-            return requester.principal != target.requester.principal
+            return requester.identity != target.requester.identity
         }
-        return !([target.replyAddress] + target.copies).contains {
+        return !([target.replyAddress] + target.cc).contains {
             $0.lowercased() == replyAddress.lowercased()
         }
     }
 }
 
-extension CaseEntry {
+extension Entry {
     /// True for the entries with words of their own, and for the events of phone calls.
     var isMessage: Bool {
-        [.created, .comment, .note, .interaction, .review].contains(kind)
+        [.created, .reply, .note, .interaction, .review].contains(kind)
             || kind == .delivery && !text.isEmpty
     }
 
@@ -265,7 +264,7 @@ extension CaseEntry {
     }
 }
 
-extension [CaseEntry] {
+extension [Entry] {
     /// The number of the entry that last changed the customer, or 0.
     var customerChangedAt: UInt64 {
         last { $0.kind == .field && $0.field == "requester" }?.number ?? 0

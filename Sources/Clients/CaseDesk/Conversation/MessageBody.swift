@@ -14,7 +14,7 @@ struct MessageBody {
 
     let t: Language
     let caseID: CaseID
-    let entry: CaseEntry
+    let entry: Entry
     /// The text or its HTML with its @mentions highlighted, if it has any.
     var highlighted: HTML?
     /// The first part of its files' paths: `my` on a customer's page.
@@ -39,7 +39,7 @@ struct MessageBody {
                 : .nothing
             // Let staff see the mail's plain-text version too, because it may say something
             // different from the HTML. AI agents and forwarded mails use the plain text.
-            let plain = entry.hasRaw ? fold(t("As plain text")) : .nothing
+            let plain = entry.hasOriginalEmail ? fold(t("As plain text")) : .nothing
             return
                 #"<section class="text rich">\#(formatted())</section>\#(plain)\#(remote)\#(files)"#
         }
@@ -59,12 +59,12 @@ struct MessageBody {
             let title: HTML? =
                 article.title.isEmpty
                 ? nil
-                : #"<p translate="no"><b><a href="\#(HelpLink.path(of: article.id))" target="_blank">\#(article.title)</a></b></p>"#
+                : #"<p translate="no"><b><a href="\#(HelpLink.path(of: article.slug))" target="_blank">\#(article.title)</a></b></p>"#
             let text = Markdown(entry.text).html(topHeading: 3, opensNewTab: true)
             return "\(title)\(HTML(stringLiteral: text))"
         }
         let titles = use.offered.map { article -> HTML in
-            #"<li dir="auto"><a href="\#(HelpLink.path(of: article.id))" target="_blank">\#(article.title)</a></li>"#
+            #"<li dir="auto"><a href="\#(HelpLink.path(of: article.slug))" target="_blank">\#(article.title)</a></li>"#
         }
         guard !titles.isEmpty else { return nil }
         let text = Markdown(message: entry.text).html(topHeading: 3, opensNewTab: true)
@@ -147,7 +147,7 @@ struct MessageBody {
             let isShown = isPicture && position <= Self.picturesMax && !placed.contains(position)
             let picture: HTML =
                 isShown ? #"<img src="\#(address)" alt="" loading="lazy">"# : .nothing
-            let isSound = entry.call != nil || file.mediaType.hasPrefix("audio/")
+            let isSound = entry.call != nil || file.contentType.hasPrefix("audio/")
             // The browser loads only a voicemail in advance, to show its length.
             let player: HTML? =
                 isSound
@@ -158,8 +158,8 @@ struct MessageBody {
                 "\($0.prefix(Self.endingCharactersMax).uppercased()) · "
             }
             let size =
-                file.byteCount < 1_000_000
-                ? "\(file.byteCount / 1_000 + 1) kB" : "\(Double(file.byteCount / 100_000) / 10) MB"
+                file.size < 1_000_000
+                ? "\(file.size / 1_000 + 1) kB" : "\(Double(file.size / 100_000) / 10) MB"
             return """
                 <li>\(player)<a href="\(address)" \(isPicture ? "data-beside data-picture" : "download")>\(picture)<span>\(file.fileName)</span></a>
                 <a class="link" href="\(address)" download aria-label="\(t("Download \(file.fileName)"))">\(t("Download")) · \(ending ?? "")\(size)</a></li>

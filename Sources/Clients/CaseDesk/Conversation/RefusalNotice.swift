@@ -40,17 +40,17 @@ struct RefusalNotice: Component {
     /// Shows the changes that others made meanwhile, and a button to submit anyway.
     private func collision(_ collision: CollisionCheck, _ anyway: HTML?) -> HTML {
         let entries = opened.entries.filter { collision.contains($0) }
-        func names(_ isTheirs: (CaseEntry) -> Bool) -> String? {
+        func names(_ isTheirs: (Entry) -> Bool) -> String? {
             let all = Set(entries.filter(isTheirs).map(log.author))
             return all.isEmpty ? nil : all.sorted().joined(separator: ", ")
         }
         // A reply's own command may also take the case or set it to Pending.
-        let replies = Set(entries.filter { $0.kind == .comment }.map(\.version))
+        let replies = Set(entries.filter { $0.kind == .reply }.map(\.version))
         let sentences = [
-            names { $0.kind == .comment && $0.isOurs }.map {
+            names { $0.kind == .reply && $0.isOurs }.map {
                 t("\($0) replied in the meantime.")
             },
-            names { $0.kind == .comment && !$0.isOurs }.map {
+            names { $0.kind == .reply && !$0.isOurs }.map {
                 t("\($0) sent a new message in the meantime.")
             },
             names { !replies.contains($0.version) && $0.isOurs }.map {

@@ -36,7 +36,7 @@ struct ScheduledCard: Component {
         let remark = self.remark(reply).map { #"<small role="status">\#($0)</small>"# as HTML }
         return """
             <li class="entry us scheduled" id="scheduled">\(Frame.face(author, isOurs: true))<header><b>\(author)</b>\(state)</header>\
-            \(Addressees(message).markup(t))\(MessageBody(t: t, caseID: record.id, entry: message).html)\(remark)\(buttons(reply, message))</li>
+            \(RecipientList(message).markup(t))\(MessageBody(t: t, caseID: record.id, entry: message).html)\(remark)\(buttons(reply, message))</li>
             """
     }
 
@@ -47,7 +47,7 @@ struct ScheduledCard: Component {
                     "It waits until the mailbox has been read, in case the customer has written."
                 )
             }
-            let isLate = record.answerDueMs > 0 && reply.sendAtMs > record.answerDueMs
+            let isLate = record.responseDueAtMs > 0 && reply.sendAtMs > record.responseDueAtMs
             let remarks = [
                 isLate ? t("This is after the SLA target for a response.") : nil,
                 reply.resolves ? t("The case is resolved when it is sent.") : nil,
@@ -57,7 +57,7 @@ struct ScheduledCard: Component {
         return switch reply.holdReason {
         case .cancelled: t("It was cancelled.")
         case .newMessage: t("A new message or call came first.")
-        case .newOwner: t("The case's owner has changed.")
+        case .newAssignee: t("The case's assignee has changed.")
         case .otherReply: t("Another reply was sent first.")
         case .newRecipient: t("The customer or their email address has changed.")
         case .caseEnded: t("The case was closed or moved to Trash.")
@@ -70,8 +70,8 @@ struct ScheduledCard: Component {
         }
     }
 
-    private func buttons(_ reply: ScheduledReply, _ message: CaseEntry) -> HTML? {
-        guard record.allows(.cancelScheduledReply) else { return nil }
+    private func buttons(_ reply: ScheduledReply, _ message: Entry) -> HTML? {
+        guard record.allows(.cancelSend) else { return nil }
         func form(_ action: String, _ button: HTML) -> HTML {
             """
             <form method="post" action="/cases/\(record.id)/\(action)" data-live>\
@@ -79,33 +79,33 @@ struct ScheduledCard: Component {
             """
         }
         var forms: [HTML] = []
-        if record.allows(.comment) {
+        if record.allows(.reply) {
             let edit: HTML = """
                 <button class="with-script" name="discard" value="yes" data-command="\(t("Edit the scheduled reply"))" \
                 data-advice="\(t("This reply is no longer scheduled. Send it, or schedule it again."))" \
                 data-edit="\(composerValues(reply, message))">\(t("Edit"))</button>
                 """
-            forms.append(form("\(ActionName.cancelScheduledReply.slug)?edit", edit))
+            forms.append(form("\(ActionName.cancelSend.slug)?edit", edit))
         }
-        if record.allows(.sendScheduledReply) {
+        if record.allows(.sendNow) {
             let send: HTML =
                 #"<button data-command="\#(t("Send the scheduled reply now"))">\#(t("Send now"))</button>"#
-            forms.append(form(ActionName.sendScheduledReply.slug, send))
+            forms.append(form(ActionName.sendNow.slug, send))
         }
         let cancel: HTML =
             reply.isDraft
             ? #"<button class="bare" name="discard" value="yes" data-command="\#(t("Discard the draft"))">\#(t("Discard"))</button>"#
             : #"<button class="bare" data-command="\#(t("Cancel the scheduled reply"))">\#(t("Cancel"))</button>"#
         return
-            #"<div class="row">\#(forms)\#(form(ActionName.cancelScheduledReply.slug, cancel))</div>"#
+            #"<div class="row">\#(forms)\#(form(ActionName.cancelSend.slug, cancel))</div>"#
     }
 
     /// The values of the composer's fields as a query string, for `later.js`.
-    private func composerValues(_ reply: ScheduledReply, _ message: CaseEntry) -> String {
+    private func composerValues(_ reply: ScheduledReply, _ message: Entry) -> String {
         let cc = message.cc
         var values = [
             ("kind", "reply"), ("text", message.text),
-            ("cc", cc.filter { !record.copies.contains($0) }.joined(separator: ", ")),
+            ("cc", cc.filter { !record.cc.contains($0) }.joined(separator: ", ")),
             ("bcc", message.bcc.joined(separator: ", ")),
             ("then", reply.resolves ? "resolve" : reply.keepOpen ? "keep-open" : ""),
         ]

@@ -11,12 +11,12 @@ struct SenderButtons {
     let view: DeskView
     let client: CaseClient
 
-    func html(below entry: CaseEntry) -> HTML {
+    func html(below entry: Entry) -> HTML {
         if entry.kind == .created { return originalSender(of: entry) }
-        guard entry.kind == .comment, entry.author.type == .thirdParty, !entry.author.email.isEmpty
+        guard entry.kind == .reply, entry.author.type == .thirdParty, !entry.author.email.isEmpty
         else { return .nothing }
         if let link = record.links.first(where: { $0.entry == entry.number }) {
-            let other = Frame.link(to: link.caseID, link.number.label)
+            let other = Frame.link(to: link.id, link.number.label)
             return "<small>\(t.markup("Split into case \(other)"))</small>"
         }
         let mayMark = record.allows(.markSender)
@@ -24,7 +24,7 @@ struct SenderButtons {
             mayMark ? [#"<button name="as" value="\#(kind.label)">\#(title)</button>"#] : []
         }
         let (address, customer) = (entry.author.email, t.customer(of: record))
-        let isInProfile = profile?.addresses.contains(address.lowercased()) == true
+        let isInProfile = profile?.emails.contains(address.lowercased()) == true
         let split: [HTML] =
             record.allows(.split)
             ? [
@@ -32,12 +32,12 @@ struct SenderButtons {
             ] : []
         let choices: HTML
         if let sender = record.senders.first(where: {
-            $0.address.lowercased() == address.lowercased()
+            $0.email.lowercased() == address.lowercased()
         }) {
             let role =
                 switch sender.kind {
                 case .customer: t("Another address of \(customer)")
-                case .machine: t("Automated sender")
+                case .automated: t("Automated sender")
                 default: t("Added as Cc")
                 }
             let added: HTML? =
@@ -54,7 +54,7 @@ struct SenderButtons {
             let items =
                 mark(.customer, own)
                 + mark(.participant, t("Add \(address) as Cc")) + split
-                + mark(.machine, t("Mark as automated sender"))
+                + mark(.automated, t("Mark as automated sender"))
             let label =
                 isInProfile
                 ? t("Another address of \(customer)") : t("This sender is not the customer")
@@ -70,9 +70,9 @@ struct SenderButtons {
 
     /// Offers to make the sender of a mail that a colleague has forwarded the customer. The forward
     /// then becomes internal, with the colleague's remark.
-    private func originalSender(of entry: CaseEntry) -> HTML {
+    private func originalSender(of entry: Entry) -> HTML {
         guard let address = entry.detail("forwarded_from"), record.allows(.update),
-            entry.author.email == record.requester.address
+            entry.author.email == record.requester.email
         else { return .nothing }
         let (name, subject) = (
             entry.detail("forwarded_name") ?? "", entry.detail("forwarded_subject")
@@ -94,7 +94,7 @@ extension Desk {
     /// form that is sent again finishes this step.
     /// - Returns: the page that offers a merge, if the address is in another profile.
     func updateProfile(afterMarking form: FormValues, on caseID: CaseID) async throws -> String? {
-        var request = ChangeCustomerRequest.with { $0.customer = "\(caseID)" }
+        var request = UpdateCustomerRequest.with { $0.customer = "\(caseID)" }
         switch SenderKind(label: form["as"]) {
         case .customer where form.given("to-profile") != nil:
             request.addIdentities = [form["address"]]
@@ -104,7 +104,7 @@ extension Desk {
         }
         do throws(CaseClientError) {
             let options = CaseCallOptions(idempotencyKey: form["key"], token: session.token)
-            try await client.customers.change(request, options: options)
+            try await client.customers.update(request, options: options)
         } catch {
             guard error.kind == .otherCustomer else { throw error }
             return ProfileMergePage.path(request.customer, taken: form["address"])

@@ -37,7 +37,7 @@ struct ShownCase: Sendable {
 
     /// Whether `entries`, which begin with the message `after`, are all that an update needs. They
     /// are not if one of them changes how an earlier entry looks, or needs one to be understood.
-    func isContinued(by entries: [CaseEntry], of record: Case) -> Bool {
+    func isContinued(by entries: [Entry], of record: Case) -> Bool {
         // These cases have lines or buttons that depend on their whole history.
         let isHandedIn = record.channel == .chat && record.chat == nil
         guard after > 0, entries.first?.number == after, record.sourceLinks.isEmpty, !isHandedIn,
@@ -50,9 +50,9 @@ struct ShownCase: Sendable {
     }
 
     /// A kind that is not listed counts as a change of the earlier entries, which is always correct.
-    private func leavesEarlierAlone(_ entry: CaseEntry) -> Bool {
+    private func leavesEarlierAlone(_ entry: Entry) -> Bool {
         switch entry.kind {
-        case .comment, .note, .review, .survey, .draft, .scheduledReply: true
+        case .reply, .note, .review, .rating, .draft, .scheduledReply: true
         case .status:
             entry.newValue != CaseStatus.closed.label && entry.newValue != CaseStatus.deleted.label
         case .delivery: entry.entry > after

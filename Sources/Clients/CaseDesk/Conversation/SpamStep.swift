@@ -27,7 +27,7 @@ struct SpamStep {
         case "restore" where !receipt.unblockedSender.isEmpty: outcome = .unblocked
         default: return nil
         }
-        caseID = receipt.caseID
+        caseID = receipt.id
     }
 
     /// Nil for a text that `query` did not write.

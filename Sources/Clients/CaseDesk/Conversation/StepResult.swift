@@ -27,37 +27,37 @@ struct StepResult: Component {
         guard let (text, opposite) = outcome else { return .nothing }
         if done == "merge" { return Strip(text: "\(text)", button: undoOfMerge).html }
         var words: HTML = "\(text)"
-        if done == "park", let end = record?.dueAtMs, end > 0 {
+        if done == "park", let end = record?.nextTimerAtMs, end > 0 {
             words = t.markup("Parked until \(Frame.time(end))")
         }
         return Strip(text: words, button: opposite.flatMap { button($0, on: record) }).html
     }
 
     private var outcome: (text: String, opposite: String?)? {
-        let owner = record.flatMap { $0.owner.isEmpty ? nil : content.name(of: $0.owner) }
+        let assignee = record.flatMap { $0.assignee.isEmpty ? nil : content.name(of: $0.assignee) }
         let queue = record.map { content.allQueues.title(of: $0.queue) }
         return switch ActionName(label: done) {
-        case .proposeSolution
-        where record?.lastMessage?.customers == true && record?.channel != .call:
+        case .resolve
+        where record?.lastMessage?.fromCustomer == true && record?.channel != .phone:
             (t("Case resolved without a reply"), "reopen")
-        case .proposeSolution: (t("Case resolved"), "reopen")
+        case .resolve: (t("Case resolved"), "reopen")
         case .park: (t("Case parked"), "resume")
-        case .waitForExternal: (t("Waiting on a third party"), "resume")
+        case .waitOnThirdParty: (t("Waiting on a third party"), "resume")
         case .transferToQueue:
             (
                 queue.map { t("Transferred to \($0)") } ?? t("Case transferred"),
-                ActionName.takeBack.slug
+                ActionName.undoTransfer.slug
             )
         case .transferToAgent:
-            (owner.map { t("Transferred to \($0)") } ?? t("Case transferred"), nil)
+            (assignee.map { t("Transferred to \($0)") } ?? t("Case transferred"), nil)
         case .delete where record == nil:
             (t("Moved to Trash. A supervisor can restore it."), nil)
         case .delete: (t("Moved to Trash"), "restore")
         case .accept where record?.isActiveChat == true: nil
-        case .assignToMe, .accept, .reassign: owner.map { (t("Assigned to \($0)"), nil) }
+        case .assignToMe, .accept, .reassign: assignee.map { (t("Assigned to \($0)"), nil) }
         case .decline: (t("Returned to the queue"), nil)
-        case .escalate: (t("Case escalated"), record?.owner == "" ? "assign-to-me" : nil)
-        case .takeBack: (t("Case taken back"), nil)
+        case .escalate: (t("Case escalated"), record?.assignee == "" ? "assign-to-me" : nil)
+        case .undoTransfer: (t("Case taken back"), nil)
         case .resume: (t("Case resumed"), nil)
         case .reopen: (t("Case reopened"), nil)
         case .restore: (t("Case restored"), nil)
@@ -66,7 +66,7 @@ struct StepResult: Component {
         case .undoMerge: (t("Merge undone"), nil)
         case .erase: (t("Case erased"), nil)
         case .redact: (t("Removed permanently"), nil)
-        case .helped: (t("Alert dismissed"), nil)
+        case .dismissAlert: (t("Alert dismissed"), nil)
         case .markRead: (t("Marked as read"), nil)
         case .forward: (t("Message forwarded"), nil)
         case .review: (t("Review saved"), nil)

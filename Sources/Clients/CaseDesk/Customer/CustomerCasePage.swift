@@ -9,7 +9,7 @@ import WebPages
 struct CustomerCasePage: Component {
     let session: Session
     let record: Case
-    let entries: [CaseEntry]
+    let entries: [Entry]
     /// Makes an idempotency key for each form.
     let makeKey: () -> String
     /// A form that was refused, and the action that it asked for.
@@ -27,7 +27,7 @@ struct CustomerCasePage: Component {
     var html: HTML {
         let subject = record.customerSubject(t)
         let messages = entries.filter {
-            [.created, .comment].contains($0.kind) && !$0.text.isEmpty
+            [.created, .reply].contains($0.kind) && !$0.text.isEmpty
         }
         let confirmation = choice.flatMap { self.confirmation(of: $0) }
         // A merged case has no updates to follow, and one would remove the notice of `hasPassedOn`.
@@ -39,7 +39,7 @@ struct CustomerCasePage: Component {
             title: subject,
             """
             <header><h1 id="title" translate="no">\(subject)</h1><p class="row soft" id="moves"\(follows)>\
-            <span class="tag\(record.awaitsCustomer ? " on" : "")">\(record.customerStatus(t))</span>\(owner)</p></header>\
+            <span class="tag\(record.awaitsCustomer ? " on" : "")">\(record.customerStatus(t))</span>\(assignee)</p></header>\
             <p id="notice" class="late" role="alert" hidden></p><div id="answer">\(answer)</div>\
             <ol id="log" class="said">\(messages.reversed().map(message))</ol>\
             <footer class="row"><small>\(t("Case \(record.number)"))\(linkNote)</small>\
@@ -55,22 +55,22 @@ struct CustomerCasePage: Component {
         return " · \(t("Via the link sent to \(address)"))"
     }
 
-    /// Names the owner once they have written to the customer.
-    private var owner: HTML? {
-        let last = entries.last { $0.kind == .comment && $0.author.id == record.owner }
+    /// Names the assignee once they have written to the customer.
+    private var assignee: HTML? {
+        let last = entries.last { $0.kind == .reply && $0.author.id == record.assignee }
         guard !record.hasEnded, record.status != .resolved, let last, last.role != .aiAgent else {
             return nil
         }
         return "<span>\(t.markup("\(Self.name(of: last)) is looking after your case"))</span>"
     }
 
-    private static func name(of entry: CaseEntry) -> HTML {
+    private static func name(of entry: Entry) -> HTML {
         #"<span translate="no">\#(entry.author.name.isEmpty ? entry.author.id : entry.author.name)</span>"#
     }
 
     // MARK: Messages
 
-    private func message(_ entry: CaseEntry) -> HTML {
+    private func message(_ entry: Entry) -> HTML {
         guard entry.chat.isEmpty else {
             return "\(entry.chat.reversed().map { message($0, isUnverified: entry.isUnverified) })"
         }
@@ -84,15 +84,15 @@ struct CustomerCasePage: Component {
             let isByLink = entry.author.byLink && session.me.onlyCase.isEmpty
             author = "\(isByLink ? t("Via the link sent to \(entry.author.email)") : t("You"))"
         } else if entry.isByBuiltInAIAgent {
-            author = #"<span translate="no">\#(session.me.centre)</span>"#
+            author = #"<span translate="no">\#(session.me.company)</span>"#
         } else if entry.isByStaff {
             author = Self.name(of: entry)
         } else {
-            let name = entry.author.email.isEmpty ? session.me.centre : entry.author.email
+            let name = entry.author.email.isEmpty ? session.me.company : entry.author.email
             author = #"<span translate="no">\#(name)</span>"#
         }
         let body = MessageBody(t: t, caseID: record.id, entry: entry, root: "my").html
-        return item(by: author, isMine, entry.role, at: entry.atMs, body)
+        return item(by: author, isMine, entry.role, at: entry.createdAtMs, body)
     }
 
     /// Anybody can give the reader's address, so such a message is not shown as theirs.
@@ -100,12 +100,12 @@ struct CustomerCasePage: Component {
         #"\#(t("Sent in your name")) <span class="tag">\#(t("Unverified"))</span>"#
     }
 
-    private func message(_ line: ChatLine, isUnverified: Bool) -> HTML {
+    private func message(_ line: ChatMessage, isUnverified: Bool) -> HTML {
         let isMine = line.role == .requester
         let you: HTML = isUnverified ? unverifiedAuthor : "\(t("You"))"
         let author: HTML = isMine ? you : #"<span translate="no">\#(line.name)</span>"#
         let body: HTML = #"<p class="text" translate="no">\#(line.text)</p>"#
-        return item(by: author, isMine, line.role, at: line.atMs, body)
+        return item(by: author, isMine, line.role, at: line.createdAtMs, body)
     }
 
     private func item(
@@ -136,8 +136,8 @@ struct CustomerCasePage: Component {
 
     /// The reply form, with the question above it if there is a solution; or why there is none.
     private var nextStep: HTML {
-        var typed = values(of: ActionName.comment.slug, "accept-solution", "reject-solution")
-        guard record.allows(.comment) || record.isMerged && !hasTargetEnded else {
+        var typed = values(of: ActionName.reply.slug, "accept-solution", "reject-solution")
+        guard record.allows(.reply) || record.isMerged && !hasTargetEnded else {
             return closed(unsent: typed["text"])
         }
         // The case that goes on may be about more, so its agent reads the answer and decides.
@@ -153,7 +153,7 @@ struct CustomerCasePage: Component {
         field.isLabelHidden = true
         // The question's buttons belong to the same form, so either sends the typed text too.
         return form(
-            ActionName.comment.slug,
+            ActionName.reply.slug,
             #"class="composer write" data-live data-case="\#(record.id)""#,
             """
             \(unverifiedNotice)\(reopenedNotice)\(question)\(handOverNotice)\(mergeNotice)\(Frame.alert(typed.errors[""] ?? ""))\(field)\
@@ -165,7 +165,7 @@ struct CustomerCasePage: Component {
     /// Says that an AI agent's answer is not the last word.
     private var handOverNotice: HTML? {
         guard [.new, .escalated, .assigned].contains(record.status),
-            entries.last(where: { $0.kind == .comment && $0.isByStaff })?.role == .aiAgent
+            entries.last(where: { $0.kind == .reply && $0.isByStaff })?.role == .aiAgent
         else { return nil }
         return #"<p class="ask-you" role="status">\#(t("A person will answer you."))</p>"#
     }
@@ -173,7 +173,7 @@ struct CustomerCasePage: Component {
     /// Confirms "No, I still need help", until the next message of ours.
     private var reopenedNotice: HTML? {
         let last = entries.last {
-            $0.actionName == .rejectSolution || $0.kind == .comment && $0.isByStaff
+            $0.actionName == .rejectSolution || $0.kind == .reply && $0.isByStaff
         }
         guard last?.actionName == .rejectSolution,
             [.new, .assigned, .open].contains(record.status),
@@ -206,7 +206,7 @@ struct CustomerCasePage: Component {
     private var onwardLink: HTML? {
         guard let link = record.links.first(where: { $0.kind == .mergedInto }) else { return nil }
         return
-            #"<p><a class="link" href="/my/\#(link.caseID)">\#(t("Go to case \(link.number)"))</a></p>"#
+            #"<p><a class="link" href="/my/\#(link.id)">\#(t("Go to case \(link.number)"))</a></p>"#
     }
 
     private func label(isSolved: Bool) -> String {
@@ -216,7 +216,9 @@ struct CustomerCasePage: Component {
     /// The only form of the page that an email's choice opens. Nil if the case no longer allows it.
     private func confirmation(of choice: EmailChoice) -> HTML? {
         if case .rating(let number) = choice {
-            let values = FormValues(["rating": "\(number)", "text": record.survey?.text ?? ""])
+            let values = FormValues([
+                "rating": "\(number)", "text": record.satisfactionRating?.text ?? "",
+            ])
             return mayRate ? ratingForm(Form(t, values)) : nil
         }
         let isSolved = choice == .works
@@ -249,10 +251,10 @@ struct CustomerCasePage: Component {
             #"<button formaction="\#(path)/accept-solution">\#(Icon.check.html())\#(t("Yes, this solved it"))</button>"#
         // The first button is the highlighted one.
         var buttons = mayReject ? [accept, reject] : [accept]
-        if record.survey?.isBad == true { buttons.reverse() }
+        if record.satisfactionRating?.isBad == true { buttons.reverse() }
         let closes: HTML? =
-            record.status == .resolved && record.dueAtMs > 0
-            ? "<small>\(t.markup("If we do not hear from you, the case closes by itself: \(Frame.time(record.dueAtMs))"))</small>"
+            record.status == .resolved && record.nextTimerAtMs > 0
+            ? "<small>\(t.markup("If we do not hear from you, the case closes by itself: \(Frame.time(record.nextTimerAtMs))"))</small>"
             : nil
         return """
             <section class="ask-you"><h2>\(t("Did this solve your problem?"))</h2><div class="pairs">\(buttons)</div>\(closes)</section>
@@ -274,14 +276,14 @@ struct CustomerCasePage: Component {
             """
     }
 
-    private var mayRate: Bool { record.allows(.submitSurvey) }
+    private var mayRate: Bool { record.allows(.rate) }
 
     /// The question for a rating, the thanks for one, or the reason why none can be given.
     private var rating: HTML? {
-        let typed = values(of: ActionName.submitSurvey.slug)
-        if mayRate, record.survey == nil || !typed.isValid { return ratingForm(typed) }
+        let typed = values(of: ActionName.rate.slug)
+        if mayRate, record.satisfactionRating == nil || !typed.isValid { return ratingForm(typed) }
         let problem = Frame.alert(typed.errors[""] ?? "")
-        if let survey = record.survey {
+        if let survey = record.satisfactionRating {
             let query = EmailChoice.rating(Int(survey.rating)).query
             let change: HTML =
                 #" <a class="link" href="\#(path)?\#(query)">\#(t("Change your rating"))</a>"#
@@ -313,7 +315,7 @@ struct CustomerCasePage: Component {
         var comment = typed.field("text", t("Anything to add? (optional)"), .paragraphs)
         comment.id = "rating-comment"
         return form(
-            ActionName.submitSurvey.slug,
+            ActionName.rate.slug,
             #"class="composer ask-you" id="rating" data-live data-case="\#(record.id)""#,
             """
             \(Frame.alert(typed.errors[""] ?? ""))<fieldset class="field rate">\

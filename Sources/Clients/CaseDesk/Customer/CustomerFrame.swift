@@ -10,7 +10,7 @@ struct CustomerFrame {
     var company = ""
     var brand = Brand()
     /// The signed-in customer.
-    var reader: Principal?
+    var reader: User?
 
     func page(title: String, _ content: HTML, linksToList: Bool = true) -> HTML {
         Frame.page(
@@ -49,8 +49,8 @@ struct CustomerFrame {
 extension CustomerFrame {
     init(_ session: Session) { self.init(session.t, reader: session.me) }
 
-    init(_ t: Language, reader: Principal) {
-        self.init(t: t, company: reader.centre, brand: reader.brand ?? Brand(), reader: reader)
+    init(_ t: Language, reader: User) {
+        self.init(t: t, company: reader.company, brand: reader.brand ?? Brand(), reader: reader)
     }
 
     init(_ t: Language, _ welcome: WelcomeResponse) {
@@ -61,12 +61,12 @@ extension CustomerFrame {
 extension Case {
     /// True if the case waits for the customer to reply, or to say whether it is solved.
     var awaitsCustomer: Bool {
-        status == .resolved || waitsForCustomer
+        status == .resolved || waitingOnCustomer
     }
 
     var hasEnded: Bool { status == .closed || status == .archived }
 
-    /// The status in a customer's words. Queues, owners and parking are the company's business.
+    /// The status in a customer's words. Queues, assignees and parking are the company's business.
     func customerStatus(_ t: Language) -> String {
         switch status {
         case .new, .escalated, .assigned: t("Received", context: "a case, to its customer")

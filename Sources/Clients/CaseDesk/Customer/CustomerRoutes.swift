@@ -17,7 +17,7 @@ extension DeskRoutes {
     fileprivate func addCustomer(to router: DeskRouter) {
         customerPage(router, "my") { session, request, _ in
             let query = ListRequest.with {
-                $0.order = .liveFirst
+                $0.order = .activeFirst
                 $0.pageToken = request.uri.queryParameters["from"].map(String.init) ?? ""
             }
             let list = try await client.cases.list(query, options: .init(token: session.token))
@@ -76,7 +76,7 @@ extension DeskRoutes {
         var form = Form(session.t, values)
         var new = CreateRequest.with {
             ($0.title, $0.message) = (form.required("title"), form.required("text"))
-            ($0.files, $0.channel) = (values.files, .webForm)
+            ($0.attachments, $0.channel) = (values.files, .webForm)
         }
         guard form.isValid else { return newCasePage(session, form) }
         // A customer who is not in the directory has a name only in their earlier cases.
@@ -88,7 +88,7 @@ extension DeskRoutes {
         do {
             let options = CaseCallOptions(idempotencyKey: values["key"], token: session.token)
             let receipt = try await client.cases.create(new, options: options)
-            return .redirect(to: "/my/\(receipt.caseID)")
+            return .redirect(to: "/my/\(receipt.id)")
         } catch {
             guard Self.isForms(error), session.me.onlyCase.isEmpty else { throw error }
             form.reject(error, fields: ["message": "text"])
@@ -100,7 +100,7 @@ extension DeskRoutes {
         let options = CaseCallOptions(token: session.token)
         let record = try await client.cases.get(caseID, options: options)
         let after = record.entryCount - min(record.entryCount, Self.customerEntriesMax)
-        var entries: [CaseEntry] = []
+        var entries: [Entry] = []
         for try await entry in client.cases.entries(of: caseID, after: after, options: options) {
             entries.append(entry)
         }
@@ -132,13 +132,13 @@ extension DeskRoutes {
                 let receipt = try await client.cases.execute(action, on: caseID, options: options)
                 // Only a merged case takes a comment and stays closed. The receipt names the case
                 // that goes on if the customer may read it.
-                if name == ActionName.comment.slug,
+                if name == ActionName.reply.slug,
                     receipt.status == .closed || receipt.status == .archived
                 {
                     return .redirect(to: "/my/\(caseID)?sent")
                 }
                 // The customer can no longer see a withdrawn case, so return to their list.
-                return .redirect(to: name == "withdraw" ? "/my" : "/my/\(receipt.caseID)")
+                return .redirect(to: name == "withdraw" ? "/my" : "/my/\(receipt.id)")
             } catch {
                 guard Self.isForms(error), !["close", "withdraw"].contains(name) else {
                     throw error
@@ -149,7 +149,7 @@ extension DeskRoutes {
         }
         var page = try await casePage(session, caseID)
         page.refused = (name, form)
-        page.hasTargetEnded = name == ActionName.comment.slug && status == .conflict
+        page.hasTargetEnded = name == ActionName.reply.slug && status == .conflict
         return html(page.html, status: status)
     }
 
@@ -158,21 +158,21 @@ extension DeskRoutes {
         let (t, text, files) = (form.t, form["text"], form.values.files)
         switch name {
         // A reply reopens the case too, and it can carry the files.
-        case ActionName.comment.slug,
+        case ActionName.reply.slug,
             "reject-solution" where !files.isEmpty:
-            return .comment(form.required("text")).attaching(files)
+            return .reply(form.required("text")).attaching(files)
         case "reject-solution": return .rejectSolution(reason: text)
         case "accept-solution":
             if !files.isEmpty {
                 form.reject("text", t("Attachments need a reply. Press Send, or remove them."))
             }
             return .acceptSolution(saying: text)
-        case ActionName.submitSurvey.slug:
+        case ActionName.rate.slug:
             let rating = UInt8(form["rating"]) ?? 0
             if !(1...5).contains(rating) {
                 form.reject("rating", t("Choose a rating."))
             }
-            return .submitSurvey(rating: rating, text: text)
+            return .rate(rating: rating, text: text)
         case "close": return .close()
         case "withdraw": return CaseOperation(named: name) { _ in "" }
         default: return nil

@@ -11,8 +11,8 @@ struct DashboardPage {
     static let (overdueMax, overdueShown) = (100, 5)
 
     let session: Session
-    let board: BoardResponse
-    let people: [Principal]
+    let board: Dashboard
+    let people: [User]
     let queues: [Queue]
     let teams: [Team]
     /// The cases with the earliest SLA targets, earliest first.
@@ -29,7 +29,7 @@ struct DashboardPage {
             in: .dashboard,
             title: t("Dashboard"),
             reader: session.me,
-            body: Navigation(session: session, destination: .board).body(
+            body: Navigation(session: session, destination: .dashboard).body(
                 t("Dashboard"),
                 """
                 <main class="page"><header><h1>\(t("Dashboard"))</h1>\(reports)</header><div id="board">\(metrics)
@@ -55,19 +55,19 @@ struct DashboardPage {
     }
 
     private var metrics: HTML {
-        let oldest = board.lines.map(\.oldestAtMs).min().map {
-            Moment.waiting(since: $0, t, session.now).html
+        let oldest = board.queues.map(\.oldestAtMs).min().map {
+            RelativeTime.waiting(since: $0, t, session.now).html
         }
         let available = board.agents.count { $0.presence == .available }
-        let unassigned = Figure(
+        let unassigned = MetricTile(
             title: t("Unassigned"),
-            value: "\(board.lines.reduce(0) { $0 + $1.waiting })",
+            value: "\(board.queues.reduce(0) { $0 + $1.unassigned })",
             note: oldest.map { t.markup("Oldest: \($0)") } ?? .nothing,
             link: path(to: .unassigned)
         )
-        let inProgress = Figure(
+        let inProgress = MetricTile(
             title: t("In progress"),
-            value: "\(board.agents.reduce(0) { $0 + $1.inHand })",
+            value: "\(board.agents.reduce(0) { $0 + $1.activeCases })",
             note:
                 "\(t("\(available) agent available", "\(available) agents available", count: available))",
             link: path(to: DeskView(.inProgress)) ?? "#agents"
@@ -77,7 +77,7 @@ struct DashboardPage {
         return #"<dl class="figures">\#(all.map(\.html))</dl>"#
     }
 
-    private var overdueFigure: Figure? {
+    private var overdueFigure: MetricTile? {
         guard session.seesCases else { return nil }
         // The list is cut, so a count that reaches its end is only a lower bound.
         func text(_ count: Int, upTo end: Int) -> String {
@@ -87,18 +87,18 @@ struct DashboardPage {
         let withSoon = count + DueList.soon.part(of: due, now: session.now).cases.count
         let soon = t("\(text(withSoon - count, upTo: withSoon)) due within an hour")
         let past: HTML = "\(t("Past an SLA target"))"
-        return Figure(
+        return MetricTile(
             title: t("Overdue"),
             value: text(count, upTo: count),
-            note: withSoon > count ? Figure.number(soon, link: DueList.soon.path) : past,
+            note: withSoon > count ? MetricTile.number(soon, link: DueList.soon.path) : past,
             link: DueList.overdue.path,
             isBad: count > 0
         )
     }
 
-    private func figures(_ today: CaseReport) -> [Figure] {
-        func figure(_ metric: Metric, _ title: String, _ note: HTML) -> Figure {
-            Figure(
+    private func figures(_ today: CaseReport) -> [MetricTile] {
+        func figure(_ metric: Metric, _ title: String, _ note: HTML) -> MetricTile {
+            MetricTile(
                 title: title,
                 value: metric.text(in: today.total, t),
                 note: note,
@@ -111,7 +111,7 @@ struct DashboardPage {
             }
         }
         let byAI = today.total.resolvedByAI
-        let ofAI = Figure.number(
+        let ofAI = MetricTile.number(
             t("and \(byAI) by the AI agent"),
             link: scope?.link(.resolvedByAI, length: byAI)
         )
@@ -133,7 +133,7 @@ struct DashboardPage {
             title: t("Today by the hour"),
             csv: scope.report.csv(ReportChart.volume.rawValue)
         )
-        let name = today.zone.isEmpty ? "UTC" : today.zone
+        let name = today.timeZone.isEmpty ? "UTC" : today.timeZone
         let zone: HTML = #"<span translate="no">\#(name)</span>"#
         chart.zoneNote = " · \(t.markup("Time zone: \(zone)"))"
         return chart.html
@@ -159,7 +159,7 @@ struct DashboardPage {
         """
         <li><a href="/desk/due/\(record.id)"><b class="cut">\(record.title)</b>\
         <small>\(missedTarget(of: record)) · \(whyOverdue(record))</small></a>\
-        <span class="due">\(Moment.due(record.slaTargetMs ?? 0, t, session.now))</span></li>
+        <span class="due">\(RelativeTime.due(record.slaTargetMs ?? 0, t, session.now))</span></li>
         """
     }
 
@@ -181,7 +181,7 @@ struct DashboardPage {
             in: .dashboard,
             title: title,
             reader: session.me,
-            body: Navigation(session: session, destination: .board).body(
+            body: Navigation(session: session, destination: .dashboard).body(
                 t("Dashboard"),
                 """
                 <main class="page"><header><h1>\(title)</h1>\(file)</header>\
@@ -192,19 +192,19 @@ struct DashboardPage {
     }
 
     private func missedTarget(of record: Case) -> String {
-        guard record.slaTargetMs == record.answerDueMs else { return t("Not resolved") }
+        guard record.slaTargetMs == record.responseDueAtMs else { return t("Not resolved") }
         return record.firstResponseAtMs == 0 ? t("No first response") : t("No reply")
     }
 
     private func whyOverdue(_ record: Case) -> String {
-        guard !record.owner.isEmpty else {
+        guard !record.assignee.isEmpty else {
             // A queue's escalated cases wait for other people than its new ones.
-            let obstacles = Set(board.lines.filter { $0.queue == record.queue }.map(\.obstacle))
+            let obstacles = Set(board.queues.filter { $0.queue == record.queue }.map(\.reason))
             let reason = obstacles.count == 1 ? why(obstacles.first ?? nil) : ""
             return t("Unassigned", context: "case") + (reason.isEmpty ? "" : ": \(reason)")
         }
-        let name = t.staffName(record.ownerName.isEmpty ? record.owner : record.ownerName)
-        guard let agent = board.agents.first(where: { $0.name == record.owner }) else {
+        let name = t.staffName(record.assigneeName.isEmpty ? record.assignee : record.assigneeName)
+        guard let agent = board.agents.first(where: { $0.name == record.assignee }) else {
             return name
         }
         if record.stage == .offered { return t("\(name) has not accepted it") }
@@ -212,7 +212,7 @@ struct DashboardPage {
             return "\(name): \(t.word(for: record.status))"
         }
         guard agent.presence == .available else { return "\(name): \(t.word(for: agent.presence))" }
-        let load = agent.inHand
+        let load = agent.activeCases
         return t(
             "\(name) has \(load) case in progress",
             "\(name) has \(load) cases in progress",
@@ -237,20 +237,20 @@ struct DashboardPage {
         let metrics: [Metric] = today == nil ? [] : [.pending, .resolved]
         let rows = board.agents.map { agent -> [HTML] in
             let (name, load) = (
-                names[agent.name] ?? agent.name, t("\(agent.inHand) of \(agent.maximum)")
+                names[agent.name] ?? agent.name, t("\(agent.activeCases) of \(agent.caseLimit)")
             )
             let list = DeskView(.inProgress).choosing(.assignee, agent.name)
-            let held = Figure.number(load, link: agent.inHand > 0 ? path(to: list) : nil)
+            let held = MetricTile.number(load, link: agent.activeCases > 0 ? path(to: list) : nil)
             let cells: [HTML] = [
-                #"<span class="row">\#(Frame.face(name, isOurs: true))\#(link(to: .owner(agent.name), name))</span>"#,
+                #"<span class="row">\#(Frame.face(name, isOurs: true))\#(link(to: .assignee(agent.name), name))</span>"#,
                 #"<span class="row">\#(Account.light(agent.presence))\#(t.word(for: agent.presence))</span>"#,
                 """
-                <span class="row"><progress class="\(agent.inHand >= agent.maximum ? "full" : "")" max="\(max(1, agent.maximum))" \
-                value="\(min(agent.inHand, agent.maximum))" aria-label="\(name): \(load)"></progress>\(held)</span>
+                <span class="row"><progress class="\(agent.activeCases >= agent.caseLimit ? "full" : "")" max="\(max(1, agent.caseLimit))" \
+                value="\(min(agent.activeCases, agent.caseLimit))" aria-label="\(name): \(load)"></progress>\(held)</span>
                 """,
             ]
             let (own, row) = (
-                scope?.row(agent.name, in: .agent), results[agent.name] ?? Statistics()
+                scope?.row(agent.name, in: .agent), results[agent.name] ?? Metrics()
             )
             return cells + metrics.compactMap { own?.number($0, in: row, t) }
         }
@@ -266,15 +266,15 @@ struct DashboardPage {
     }
 
     private var unassigned: Table {
-        let rows = board.lines.map { line -> [HTML] in
+        let rows = board.queues.map { line -> [HTML] in
             let queue = queues.first { $0.name == line.queue }?.title ?? line.queue
             let team = teams.first { $0.name == line.team }?.displayName ?? ""
             return [
                 link(to: DeskView.unassigned.choosing(.queue, line.queue), queue),
                 "\(line.team.isEmpty ? t("Supervisors") : team.isEmpty ? line.team : team)",
-                Figure.number("\(line.waiting)", link: path(to: cases(of: line))),
-                Moment.waiting(since: line.oldestAtMs, t, session.now).html,
-                "\(why(line.obstacle))",
+                MetricTile.number("\(line.unassigned)", link: path(to: cases(of: line))),
+                RelativeTime.waiting(since: line.oldestAtMs, t, session.now).html,
+                "\(why(line.reason))",
             ]
         }
         return Table(
@@ -290,20 +290,21 @@ struct DashboardPage {
     }
 
     /// The list of one line. A queue has further lines for cases that are escalated to other teams.
-    private func cases(of line: BoardLine) -> DeskView {
+    private func cases(of line: QueueBacklog) -> DeskView {
         let list = DeskView.unassigned.choosing(.queue, line.queue)
-        guard board.lines.contains(where: { $0.queue == line.queue && $0.team != line.team }) else {
+        guard board.queues.contains(where: { $0.queue == line.queue && $0.team != line.team })
+        else {
             return list
         }
         let isOwn = queues.contains { $0.name == line.queue && $0.team == line.team }
         return list.choosing(.status, (isOwn ? CaseStatus.new : CaseStatus.escalated).label)
     }
 
-    private func why(_ obstacle: Obstacle?) -> String {
+    private func why(_ obstacle: UnassignedReason?) -> String {
         switch obstacle {
-        case .nobody: t("The team has no agents")
+        case .noAgents: t("The team has no agents")
         case .skills: t("No agent has the required skills")
-        case .absent: t("No agent is available")
+        case .unavailable: t("No agent is available")
         case .full: t("All agents are at their maximum")
         case .keptForChat: t("The remaining capacity is kept for chats")
         case .unaccepted: t("Each agent has three cases that they have not accepted")

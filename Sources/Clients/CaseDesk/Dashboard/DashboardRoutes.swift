@@ -49,10 +49,10 @@ extension DeskRoutes {
                     action: CaseList.reassignAction,
                     form: form
                 )
-                return try await list(.owner(agent), after: rejection, session)
+                return try await list(.assignee(agent), after: rejection, session)
             }
             // The agent's list shows the cases that were not moved, above the same form.
-            return .redirect(to: hasLeftSome ? DeskView.owner(agent).path : "/board")
+            return .redirect(to: hasLeftSome ? DeskView.assignee(agent).path : "/dashboard")
         }
     }
 
@@ -64,7 +64,7 @@ extension DeskRoutes {
 
     private func file(of list: DueList, _ session: Session) async throws -> Response {
         let (options, now) = (CaseCallOptions(token: session.token), session.now)
-        let zone = try await client.cases.report(.ofToday, options: options).zone
+        let zone = try await client.cases.report(.ofToday, options: options).timeZone
         let first = Self.dueCases(session, after: "")
         return try await Self.casesFile(named: "\(list.rawValue).csv") { [client] token in
             let request = first.with { $0.pageToken = token }
@@ -81,13 +81,13 @@ extension DeskRoutes {
     ) async throws -> DashboardPage {
         let options = CaseCallOptions(token: session.token)
         let due = Self.dueCases(session, after: token)
-        async let board = client.directory.board(options: options)
-        async let people = client.directory.principals(options: options)
+        async let board = client.directory.dashboard(options: options)
+        async let people = client.directory.users(options: options)
         async let queues = client.directory.queues(options: options)
         async let teams = client.directory.teams(options: options)
         async let cases =
             session.seesCases ? client.cases.list(due, options: options) : ListResponse()
-        let today = ReportRequest.with { ($0.days, $0.interval, $0.by) = (1, .hour, .agent) }
+        let today = ReportRequest.with { ($0.days, $0.interval, $0.groupBy) = (1, .hour, .agent) }
         async let report = session.seesReports ? client.cases.report(today, options: options) : nil
         return try await DashboardPage(
             session: session,

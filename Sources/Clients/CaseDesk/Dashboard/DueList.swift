@@ -10,7 +10,7 @@ enum DueList: String, CaseIterable {
 
     private static let hourMs: Int64 = 3_600_000
 
-    var path: String { "/board/\(rawValue)" }
+    var path: String { "/dashboard/\(rawValue)" }
 
     func title(_ t: Language) -> String {
         self == .overdue ? t("Overdue") : t("Due within an hour")

@@ -12,7 +12,7 @@ struct EmailPreviewPage: Component {
 
     var html: HTML {
         let t = session.t
-        let name = email.toName.isEmpty ? email.toAddress : email.toName
+        let name = email.toName.isEmpty ? email.toEmail : email.toName
         let title = name.isEmpty ? t("The customer's email") : t("The email to \(name)")
         return Frame.page(
             t,
@@ -39,8 +39,8 @@ extension EmailPreview {
             name.isEmpty || address.isEmpty ? name + address : "\(name) <\(address)>"
         }
         let lines = [
-            (t("From", context: "an email's header"), mailbox(fromName, fromAddress)),
-            (t("To", context: "an email's header"), mailbox(toName, toAddress)),
+            (t("From", context: "an email's header"), mailbox(fromName, fromEmail)),
+            (t("To", context: "an email's header"), mailbox(toName, toEmail)),
             (t("Subject"), subject),
             (t("Attachments"), attachments.map(\.fileName).joined(separator: ", ")),
         ]

@@ -13,7 +13,7 @@ extension DeskRoutes {
     private static let emailPolicy =
         "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'self'; sandbox"
     private static let previewedSettings = [
-        "centre-name", "brand-color", "sender-name", "signature", "language",
+        "company-name", "brand-color", "sender-name", "signature", "language",
     ]
 
     fileprivate func addEmailPreview(to router: DeskRouter) {

@@ -56,10 +56,10 @@ struct DeskRoutes: Sendable {
         return router
     }
 
-    static func home(of me: Principal) -> String {
+    static func home(of me: User) -> String {
         switch me.role {
         case .admin: SettingsSection.people.path
-        case .reviewer: "/board"
+        case .reviewer: "/dashboard"
         case .requester: me.onlyCase.isEmpty ? "/my" : "/my/\(me.onlyCase)"
         default: "/desk/mine"
         }
@@ -123,7 +123,7 @@ struct DeskRoutes: Sendable {
         let isCustomers = request.uri.path == "/my" || request.uri.path.hasPrefix("/my/")
         let signIn = (isCustomers ? SignInPage.Audience.customer : .staff).path
         guard !token.isEmpty else { return .redirect(to: signIn) }
-        var reader: Principal?
+        var reader: User?
         do {
             let me = try await identify(token)
             (reader, t) = (me, Language.named(me.language) ?? t)
@@ -142,8 +142,8 @@ struct DeskRoutes: Sendable {
     /// Asks the cluster which user the token belongs to, and marks the HTTP connection as a
     /// customer or staff connection. A chat's token is refused: anybody can get many of them, and
     /// only the chat's routes charge them to their address and to the strangers' share.
-    func identify(_ token: String) async throws -> Principal {
-        try await HTTP1Connection.identify { (me: Principal) in
+    func identify(_ token: String) async throws -> User {
+        try await HTTP1Connection.identify { (me: User) in
             .init(me.role == .requester ? .customer : .staff, name: ContactURI.quotaName(me.name))
         } _: {
             let me = try await client.directory.me(options: CaseCallOptions(token: token))

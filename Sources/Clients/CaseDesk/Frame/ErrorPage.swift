@@ -50,8 +50,7 @@ enum ErrorPage {
 
 extension DeskRoutes {
     /// `reader` is the signed-in user, if the cluster has named one.
-    func errorPage(_ t: Language, _ error: CaseClientError, reader: Principal? = nil) async -> HTML
-    {
+    func errorPage(_ t: Language, _ error: CaseClientError, reader: User? = nil) async -> HTML {
         if let reader { return ErrorPage.html(error, in: CustomerFrame(t, reader: reader)) }
         return ErrorPage.html(error, in: await publicFrame(t))
     }

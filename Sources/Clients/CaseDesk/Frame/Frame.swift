@@ -13,14 +13,14 @@ enum Frame {
         in area: Area,
         title: String,
         site: String = "CaseCluster",
-        reader: Principal? = nil,
+        reader: User? = nil,
         head: HTML = .nothing,
         body: HTML
     ) -> HTML {
         """
         <!doctype html><html lang="\(t.code)" data-unanswered="\(t("No connection. Your text is saved, and will be sent once when the server responds."))"
         data-unreadable="\(t("The file can't be read. Choose it again."))"
-        data-units="\(Moment.units(t).joined(separator: "|"))"
+        data-units="\(RelativeTime.units(t).joined(separator: "|"))"
         \(reader.map { keeper(of: $0) } ?? .nothing)><head><meta charset="utf-8">
         <meta name="viewport" content="width=device-width, initial-scale=1"><title>\(title) – \(site)</title>
         <link rel="icon" href="data:,">\(area.assets.links)\(head)</head>\(body)</html>
@@ -30,7 +30,7 @@ enum Frame {
     /// Returns the HTML attributes for storing drafts in the browser: the user's name and the
     /// encryption key. A user who signed in through the link in a mail gets a separate set of
     /// drafts.
-    private static func keeper(of reader: Principal) -> HTML {
+    private static func keeper(of reader: User) -> HTML {
         let name = reader.onlyCase.isEmpty ? reader.name : "\(reader.name) \(reader.onlyCase)"
         return
             #"data-reader="\#(name)" data-draft-key="\#(Data(reader.draftKey).base64EncodedString())""#

@@ -12,7 +12,7 @@ enum Icon: String, CaseIterable {
     // Writing
     case bold, italic, list, numbers, quote, heading, link
     // Navigation
-    case filter, inbox, people, clock, board, trend, gear, changes, person, book, at
+    case filter, inbox, people, clock, dashboard, trend, gear, changes, person, book, at
     // Indicators
     case clip, eye, program, warning, bell, copy, lock
 
@@ -97,7 +97,7 @@ enum Icon: String, CaseIterable {
                     + "M12.3 9.7A4.5 4.5 0 0 1 14.5 13"
             )
         case .clock: line("M8 14A6 6 0 1 0 8 2a6 6 0 0 0 0 12zM8 4.8V8l2.2 1.5")
-        case .board: line("M3 13V8M6.3 13V3M9.7 13V6M13 13V9.5")
+        case .dashboard: line("M3 13V8M6.3 13V3M9.7 13V6M13 13V9.5")
         case .trend: line("M2.5 2.5v11h11M5 10l3-3.5 2 2 3.5-4")
         case .gear:
             line(

@@ -31,12 +31,12 @@ extension Language {
             )
         case .notDue: self("It is too early for that.")
         case .notFound: self("That no longer exists.")
-        case .notOwner: self("Only the case's owner or a supervisor can do that.")
+        case .notAssignee: self("Only the case's assignee or a supervisor can do that.")
         case .notRequester: self("This case belongs to another customer.")
-        case .noWay:
+        case .unreachable:
             self("A reply can't reach this customer. Add their email address, or call them.")
         case .overLimit: self("That would exceed the agent's case limit.")
-        case .ownerAtWork:
+        case .assigneeActive:
             self("A teammate is working on this case. Ask them or a supervisor to transfer it.")
         case .staleVersion: self("This case was updated in the meantime.")
         case .unsuitableAgent:
@@ -56,18 +56,18 @@ extension Language {
         case .readOnly: self("This is a read-only copy of a backup. Nothing can be changed here.")
         case .noClockStep: self("The clock is already correct.")
         case .version: self("An admin must upgrade the cluster before this works.")
-        case .nightIncomplete, .nightRunning, .unfitChange, .wrongNight:
+        case .archiveRunIncomplete, .archiveRunActive, .invalidChange, .wrongArchiveRun:
             self("The cluster can't do that right now.")
         case .damaged, .misconfigured: self("Something went wrong. Please tell an admin.")
-        case .fileDamaged: self("This file is damaged and can't be downloaded.")
+        case .attachmentDamaged: self("This file is damaged and can't be downloaded.")
         case .diskFull, .storage:
             self("Nothing can be saved right now. Your text is kept here. Please tell an admin.")
-        case .attachmentCapacityExceeded:
+        case .quotaExceeded:
             self("There is no room for this attachment right now. Send your message without it.")
         case .modelFailed: self("The language model gave no usable answer.")
         case .keyReused: self("This form was already sent. Reload the page.")
         case .queueClosed: self("That queue is being removed. Choose another one.")
-        case .tooManyCalls, .visitorLimit: self("Too many requests. Wait a minute and try again.")
+        case .rateLimited, .visitorLimit: self("Too many requests. Wait a minute and try again.")
         case .unauthenticated: self("Please sign in again.")
         case .cancelled, .directoryOld, .feedTooOld, .notLeader, .outcomeUnknown, .overloaded,
             .staleEpoch, .starting, .stopping, .watchReplaced:
@@ -98,7 +98,7 @@ extension Language {
     private func advice(for error: CaseClientError) -> String? {
         switch error.field == "requester.address" ? "to" : error.fieldName {
         case "until": self("Choose a date and time in the future.")
-        case "to", "copy_to", "bcc":
+        case "to", "cc", "bcc":
             self("Enter a valid email address that is not one of your support addresses.")
         case "add_identities":
             self("Enter the customer's email address, or a phone number with its country code.")
@@ -119,7 +119,7 @@ extension Language {
     private func label(ofField name: String) -> String? {
         switch name {
         case "name", "display_name": self("Name")
-        case "address", "addresses", "requester_address": self("Email address")
+        case "address", "addresses", "requester_email": self("Email address")
         case "phone", "requester_phone": self("Phone number")
         case "title": self("Subject")
         case "text", "message", "question": self("Message")

@@ -7,7 +7,7 @@ import Translations
 /// session, and this process keeps no session state.
 struct Session: Sendable {
     let token: String
-    let me: Principal
+    let me: User
     let t: Language
     /// The current cluster time on this node, which may differ from the machine's clock.
     let now: Date

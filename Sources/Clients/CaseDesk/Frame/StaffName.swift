@@ -4,16 +4,16 @@ import Translations
 
 extension Language {
     /// The built-in AI agent's name in each language.
-    static let namesOfAIAgent = Set(all.map { $0.staffName(PrincipalID.assistant.rawValue) })
+    static let namesOfAIAgent = Set(all.map { $0.staffName(UserID.assistant.rawValue) })
 
     /// Returns a staff member's name for the screen. Only the built-in AI agent's is translated.
     func staffName(_ name: String) -> String {
         let t = self
-        return name == PrincipalID.assistant.rawValue ? t("AI agent") : name
+        return name == UserID.assistant.rawValue ? t("AI agent") : name
     }
 }
 
-extension CaseEntry {
+extension Entry {
     /// True if the built-in AI agent wrote the entry. Its name says what it is, so it needs no label.
-    var isByBuiltInAIAgent: Bool { author.id == PrincipalID.assistant.rawValue }
+    var isByBuiltInAIAgent: Bool { author.id == UserID.assistant.rawValue }
 }

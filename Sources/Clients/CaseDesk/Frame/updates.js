@@ -62,7 +62,7 @@ export function show(page, sent) {
   });
 }
 
-// Adds the lines that the stream has brought, if they continue the conversation's end. See `NewLines`.
+// Adds the lines that the stream has brought, if they continue the conversation's end. See `NewChatMessages`.
 export function showLines(page) {
   const last = document.querySelector(`#log > #${page.querySelector("#log").dataset.after}:not(:has(~ :not(.receipt)))`);
   if (!last || opened(page).since !== opened(document).version) return false;

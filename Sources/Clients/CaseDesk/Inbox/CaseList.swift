@@ -19,7 +19,7 @@ struct CaseList: Component {
 
     var title: String {
         switch view.kind {
-        case .owner(let name): t.staffName(content.name(of: name))
+        case .assignee(let name): t.staffName(content.name(of: name))
         case .customer(let name): content.cases.first.map(t.customer) ?? name
         case .queue(let name): content.allQueues.first { $0.name == name }?.title ?? name
         default: t.title(of: view.kind)
@@ -33,7 +33,7 @@ struct CaseList: Component {
             let row = CaseRow(
                 record: record,
                 t: t,
-                isOwners: record.owner == session.me.name,
+                isAssignees: record.assignee == session.me.name,
                 now: session.now
             )
             return (
@@ -67,7 +67,7 @@ struct CaseList: Component {
 
     /// The groups' sort keys and titles. The style sheet hides the title of an empty group.
     private var headings: [(String, String)] {
-        if filter.order == .liveFirst { return [(Case.rank(1), t("Closed", context: "cases"))] }
+        if filter.order == .activeFirst { return [(Case.rank(1), t("Closed", context: "cases"))] }
         guard filter.order == .work, view.kind != .unassigned else { return [] }
         return WorkStage.allCases.map { stage in
             let title =
@@ -124,7 +124,7 @@ struct CaseList: Component {
 
     /// The form with which a supervisor reassigns all of an agent's cases.
     private var reassignment: HTML {
-        guard case .owner(let name) = view.kind, session.me.role == .supervisor,
+        guard case .assignee(let name) = view.kind, session.me.role == .supervisor,
             view.narrowings.isEmpty, !content.cases.isEmpty
         else { return .nothing }
         let colleagues = content.assignees.filter { $0.name != name && $0.role != .aiAgent }

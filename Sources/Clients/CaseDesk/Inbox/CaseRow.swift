@@ -11,7 +11,7 @@ struct CaseRow {
     let record: Case
     let t: Language
     /// True if the signed-in user owns the case.
-    let isOwners: Bool
+    let isAssignees: Bool
     /// The node's current time.
     let now: Date
 
@@ -25,15 +25,15 @@ struct CaseRow {
         // The format of `from` depends on the author. A third party has a plain mail address. A
         // staff member in a chat has their chat name. A customer has their directory name or a URI
         // such as `mailto:ann@example.com`.
-        let isNamed = last.from != record.requester.principal.rawValue && !last.from.contains(":")
+        let isNamed = last.from != record.requester.identity.rawValue && !last.from.contains(":")
         let isOthers = isNamed && last.from.contains("@")
-        let isCustomer = last.customers && !isNamed
+        let isCustomer = last.fromCustomer && !isNamed
         let name =
             isCustomer
             ? t.customer(of: record)
             : last.fromName.isEmpty ? t.staffName(last.from) : last.fromName
         let who = name.isEmpty ? "" : "\(name): "
-        let isOurs = record.lastMessage != nil && !last.customers && !isOthers
+        let isOurs = record.lastMessage != nil && !last.fromCustomer && !isOthers
         // After our reply, only a rejection or a bounce makes the customer wait without a message.
         let isBack = isOurs && record.status == .open && record.stage == .toAnswer
         let isRejected = isBack && record.isRejected
@@ -57,7 +57,7 @@ struct CaseRow {
         // A caller without a number can't be called back, but may have left a voicemail.
         let hasVoicemail = record.call?.hasVoicemail == true && record.firstResponseAtMs == 0
         // A phone call may have answered the customer's last message.
-        let isUnanswered = last.customers && record.stage != .toFollowUp
+        let isUnanswered = last.fromCustomer && record.stage != .toFollowUp
         let isWaiting =
             isUnanswered || isOthers || isBack || record.needsCallBack || hasVoicemail
         let mark: HTML = isOpen ? #" aria-current="true""# : .nothing
@@ -81,11 +81,11 @@ struct CaseRow {
             record.stage == .unassigned ? #" data-queued="\#(record.queuedAtMs)""# : nil
         return """
             id="case-\(record.id)" data-version="\(record.version)" data-rank="\(rank)" \
-            data-stage="\(record.stage.label)"\(isOwners ? " data-own" : "")\(queued)
+            data-stage="\(record.stage.label)"\(isAssignees ? " data-own" : "")\(queued)
             """
     }
 
-    /// The marks at the end of the second line: calls, priority, alert, escalation and the owner.
+    /// The marks at the end of the second line: calls, priority, alert, escalation and the assignee.
     private var marks: HTML {
         let priority: HTML? =
             switch record.priority {
@@ -93,29 +93,30 @@ struct CaseRow {
             case .high: #"<span class="soon">\#(t.word(for: record.priority))</span>"#
             default: nil
             }
-        let alert = record.helpCalls.isEmpty ? nil : Icon.warning.html(t("Supervisor alert"))
+        let alert = record.alerts.isEmpty ? nil : Icon.warning.html(t("Supervisor alert"))
         let escalated =
             record.status == .escalated ? Icon.escalated.html(t.word(for: record.status)) : nil
-        let assigned = t("Assigned to \(t.staffName(record.ownerName))")
-        let owner: HTML? =
-            isOwners || record.owner.isEmpty
+        let assigned = t("Assigned to \(t.staffName(record.assigneeName))")
+        let assignee: HTML? =
+            isAssignees || record.assignee.isEmpty
             ? nil
-            : #"<span role="img" aria-label="\#(assigned)" title="\#(assigned)">\#(Frame.face(record.ownerName, isOurs: true))</span>"#
+            : #"<span role="img" aria-label="\#(assigned)" title="\#(assigned)">\#(Frame.face(record.assigneeName, isOurs: true))</span>"#
         let rating: HTML? =
-            record.survey?.isBad == true ? #"<span class="late">\#(t("Bad rating"))</span>"# : nil
+            record.satisfactionRating?.isBad == true
+            ? #"<span class="late">\#(t("Bad rating"))</span>"# : nil
         let count = Int(record.callCount)
         var calls: HTML? =
             count > 1 ? "<span>\(t("\(count) call", "\(count) calls", count: count))</span>" : nil
         // A call's own case says so in its title.
-        if record.needsCallBack, record.channel != .call {
+        if record.needsCallBack, record.channel != .phone {
             calls = #"<span class="soon">\#(t("Call back"))</span>"#
         }
         return
-            #"<span class="marks">\#(record.unverifiedMark(t))\#(calls)\#(ScheduledCard.mark(of: record, t))\#(rating)\#(priority)\#(alert)\#(escalated)\#(owner)</span>"#
+            #"<span class="marks">\#(record.unverifiedMark(t))\#(calls)\#(ScheduledCard.mark(of: record, t))\#(rating)\#(priority)\#(alert)\#(escalated)\#(assignee)</span>"#
     }
 
     private var due: HTML {
-        #"<span class="due">\#(record.moment(t, now, isOwners: isOwners))</span>"#
+        #"<span class="due">\#(record.moment(t, now, isAssignees: isAssignees))</span>"#
     }
 }
 
@@ -129,7 +130,7 @@ extension Case {
         guard let text = lastMessage?.text else { return title }
         guard chat != nil, Language.all.contains(where: { t in t("Talk to a person") == text })
         else { return text }
-        let who = requester.name.isEmpty ? requester.address : requester.name
+        let who = requester.name.isEmpty ? requester.email : requester.name
         let hasQuestion = Language.all.allSatisfy { t in
             title != t("Chat with a visitor") && title != t("Chat with \(who)")
         }
@@ -138,11 +139,11 @@ extension Case {
 }
 
 extension Language {
-    /// The customer's name, falling back to address, phone number or principal.
+    /// The customer's name, falling back to address, phone number or user.
     func customer(of record: Case) -> String {
-        let (requester, id) = (record.requester, record.requester.principal.rawValue)
+        let (requester, id) = (record.requester, record.requester.identity.rawValue)
         let unnamed = id.hasPrefix("visitor:") ? words(forIdentity: id).text : id
-        return [requester.name, requester.address, requester.phone, unnamed]
+        return [requester.name, requester.email, requester.phone, unnamed]
             .first { !$0.isEmpty } ?? self("Customer")
     }
 }

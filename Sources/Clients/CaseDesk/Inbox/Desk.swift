@@ -23,7 +23,7 @@ struct Desk: Sendable {
     /// A case that is open on the desk.
     struct Opened: Sendable {
         var record: Case
-        var entries: [CaseEntry]
+        var entries: [Entry]
         /// The customer's other cases, active ones first.
         var others: [Case]
         /// The customer with their profile. Nil for an AI agent.
@@ -37,7 +37,7 @@ struct Desk: Sendable {
         var replies: [SavedReply]
         /// The definitions of custom fields, by position.
         var fields: [CustomField]
-        var aids: WritingAids
+        var assistance: WritingAids
         var merged = MergedCases()
         /// True if the browser has the conversation up to the first of `entries`.
         var isContinuation = false
@@ -54,12 +54,12 @@ struct Desk: Sendable {
         var isFirstPage: Bool
         var sidebar: Sidebar
         var allQueues: [Queue]
-        var colleagues: [Principal]
+        var colleagues: [User]
         var cases: [Case]
         /// The token of the list's next page. Empty on the last page.
         var nextPage: String
         /// The progress of a search that has not scanned all cases yet.
-        var reach: ListReach?
+        var reach: SearchProgress?
         /// True if the search index may lack some of the list's cases.
         var isIncomplete = false
         var opened: Opened?
@@ -68,12 +68,12 @@ struct Desk: Sendable {
         var isUpdate = false
 
         /// The colleagues who can own cases.
-        var assignees: [Principal] {
+        var assignees: [User] {
             colleagues.filter { [.agent, .supervisor, .aiAgent].contains($0.role) }
         }
 
-        func name(of principal: String) -> String {
-            colleagues.first { $0.name == principal }?.title ?? principal
+        func name(of user: String) -> String {
+            colleagues.first { $0.name == user }?.title ?? user
         }
     }
 
@@ -116,9 +116,9 @@ struct Desk: Sendable {
                 $0.lists = lists(of: view, from: cursor)
                 Sidebar.ask(in: &$0, for: session.me)
             }
-            // Load the principals only when needed. In a large contact centre, that list is bigger
+            // Load the users only when needed. In a large contact centre, that list is bigger
             // than all other data on the page.
-            $0.principals = caseID != nil || view.isOfColleague || view.offers(.assignee)
+            $0.users = caseID != nil || view.isOfColleague || view.offers(.assignee)
             $0.caseIDText = caseID ?? ""
             $0.entries = whole ? Self.entriesMax : Self.entriesShown
             $0.customersCases = Self.othersShown + 1
@@ -143,11 +143,11 @@ struct Desk: Sendable {
             opened?.merged = try await merged(into: record, whole: whole)
             // The entries of merged cases name further colleagues.
             if query.isUpdate, !record.sourceLinks.isEmpty {
-                page.principals.principals = try await client.directory.principals(options: options)
+                page.users.users = try await client.directory.users(options: options)
             }
         }
         opened?.isContinuation = isContinuation
-        let replyBytes = page.replies.replies.reduce(0) {
+        let replyBytes = page.replies.savedReplies.reduce(0) {
             $0 + $1.name.utf8.count + $1.text.utf8.count
         }
         if query.isUpdate || shown == nil && replyBytes > Self.replyBytesMax {
@@ -160,10 +160,10 @@ struct Desk: Sendable {
             isFirstPage: cursor.isEmpty,
             sidebar: Sidebar(page, for: session.me),
             allQueues: page.queues?.queues ?? [],
-            colleagues: page.principals.principals,
+            colleagues: page.users.users,
             cases: page.lists.flatMap(\.cases),
             nextPage: list.nextPageToken,
-            reach: list.reach,
+            reach: list.searchProgress,
             isIncomplete: list.incomplete,
             opened: opened,
             isUpdate: query.isUpdate
@@ -201,16 +201,16 @@ struct Desk: Sendable {
             customersCaseCount: page.customersCaseCount,
             otherTeamsCaseCount: page.otherTeamsCaseCount,
             readers: page.viewers,
-            replies: page.replies.replies,
+            replies: page.replies.savedReplies,
             fields: page.fields,
-            aids: page.aids ?? WritingAids()
+            assistance: page.aids ?? WritingAids()
         )
     }
 
     /// The latest entries of a case.
-    func entries(of record: Case, whole: Bool = false) async throws -> [CaseEntry] {
+    func entries(of record: Case, whole: Bool = false) async throws -> [Entry] {
         let shown = min(record.entryCount, whole ? Self.entriesMax : Self.entriesShown)
-        var entries: [CaseEntry] = []
+        var entries: [Entry] = []
         for try await entry in client.cases.entries(
             of: record.id,
             after: record.entryCount - shown,

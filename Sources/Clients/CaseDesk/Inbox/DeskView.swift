@@ -12,10 +12,10 @@ struct DeskView: Hashable, Sendable {
         case unassigned
         /// The user's resolved and closed cases.
         case resolved
-        /// The resolved and closed cases of all owners. Supervisors and reviewers use this list.
+        /// The resolved and closed cases of all assignees. Supervisors and reviewers use this list.
         case allResolved
         case all
-        /// The assigned and open cases of all owners, which the dashboard counts as their load.
+        /// The assigned and open cases of all assignees, which the dashboard counts as their load.
         case inProgress
         /// Cases with an SLA target, earliest first.
         case due
@@ -28,7 +28,7 @@ struct DeskView: Hashable, Sendable {
         /// A queue's live cases.
         case queue(String)
         /// A colleague's live cases.
-        case owner(String)
+        case assignee(String)
         /// Cases with these words in the title or the customer's details.
         case find(String)
         /// All cases of one customer.
@@ -49,9 +49,9 @@ struct DeskView: Hashable, Sendable {
         var order: ListOrder {
             switch self {
             case .urgent: .work
-            case .newest: .createdDescending
-            case .oldest: .created
-            case .updated: .changedDescending
+            case .newest: .newest
+            case .oldest: .oldest
+            case .updated: .updated
             }
         }
     }
@@ -86,11 +86,11 @@ struct DeskView: Hashable, Sendable {
     static let alerts = DeskView(.alerts)
     static let mentions = DeskView(.mentions)
     static func queue(_ name: String) -> DeskView { DeskView(.queue(name)) }
-    static func owner(_ name: String) -> DeskView { DeskView(.owner(name)) }
+    static func assignee(_ name: String) -> DeskView { DeskView(.assignee(name)) }
     static func find(_ words: String) -> DeskView { DeskView(.find(words)) }
     static func customer(_ name: String) -> DeskView { DeskView(.customer(name)) }
 
-    var isOfColleague: Bool { if case .owner = kind { true } else { false } }
+    var isOfColleague: Bool { if case .assignee = kind { true } else { false } }
 
     // MARK: Choices
 
@@ -103,7 +103,7 @@ struct DeskView: Hashable, Sendable {
         case .inProgress: [.assigned, .open]
         case .trash: []
         case .due, .alerts: CaseFilter.live
-        case .mine, .owner: [.assigned, .open, .parked, .pending, .resolved, .closed]
+        case .mine, .assignee: [.assigned, .open, .parked, .pending, .resolved, .closed]
         case .all, .queue, .find, .customer, .saved:
             CaseFilter.live + [.resolved, .closed, .archived]
         }
@@ -113,7 +113,7 @@ struct DeskView: Hashable, Sendable {
     func offers(_ choice: Choice) -> Bool {
         switch (choice, kind) {
         case (.status, .trash), (.queue, .queue): false
-        case (.assignee, .mine), (.assignee, .owner), (.assignee, .resolved): false
+        case (.assignee, .mine), (.assignee, .assignee), (.assignee, .resolved): false
         case (.assignee, .unassigned): false
         case (.sort, .due), (.sort, .find), (.sort, .customer), (.sort, .saved): false
         default: true
@@ -155,7 +155,7 @@ struct DeskView: Hashable, Sendable {
     // MARK: Addresses
 
     private static let names: [Kind: String] = [
-        .mine: "mine", .unassigned: "waiting", .resolved: "solved", .allResolved: "all-solved",
+        .mine: "mine", .unassigned: "waiting", .resolved: "solved", .allResolved: "all-resolved",
         .all: "all", .due: "due", .alerts: "help", .trash: "bin", .mentions: "mentions",
         .inProgress: "in-progress",
     ]
@@ -178,7 +178,7 @@ struct DeskView: Hashable, Sendable {
         guard parts.count == 2, let name = parts[1].removingPercentEncoding else { return nil }
         return switch parts[0] {
         case "queue": .queue(name)
-        case "owner": .owner(name)
+        case "assignee": .assignee(name)
         case "find": .find(name)
         case "customer": .customer(name)
         case "view": .saved(name, isShared: false)
@@ -192,7 +192,7 @@ struct DeskView: Hashable, Sendable {
         let name =
             switch kind {
             case .queue(let name): "queue.\(Self.encoded(name))"
-            case .owner(let name): "owner.\(Self.encoded(name))"
+            case .assignee(let name): "assignee.\(Self.encoded(name))"
             case .find(let words): "find.\(Self.encoded(words))"
             case .customer(let name): "customer.\(Self.encoded(name))"
             case .saved(let name, let isShared):

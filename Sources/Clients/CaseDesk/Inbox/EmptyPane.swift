@@ -56,7 +56,7 @@ struct EmptyPane: Component {
                 t("No cases found"),
                 t("Try a name, an email address, a phone number or a case number.")
             )
-        case .resolved, .allResolved, .all, .inProgress, .queue, .owner, .saved:
+        case .resolved, .allResolved, .all, .inProgress, .queue, .assignee, .saved:
             return state(.inbox, t("No cases here"), "")
         }
     }

@@ -66,7 +66,7 @@ extension DeskRoutes {
                     _ = try await client.cases.count([count], options: .init(token: session.token))
                 }
             } catch {
-                guard error.field.hasSuffix("queue") || error.field.hasSuffix("owner") else {
+                guard error.field.hasSuffix("queue") || error.field.hasSuffix("assignee") else {
                     throw error
                 }
                 let rejection = DeskPage.RejectedForm(

@@ -29,7 +29,7 @@ struct LiveCounts: Sendable {
     }
 
     func begin(after events: [WatchEvent], _ session: Session) -> [Recount] {
-        // Only a change of status, owner, queue or alert moves a case between these views.
+        // Only a change of status, assignee, queue or alert moves a case between these views.
         let (moves, me) = (events.filter { $0.before != nil }, session.me)
         guard !moves.isEmpty else { return [] }
         // An event does not tell of mentions, so each move would recount them for everybody.

@@ -41,7 +41,7 @@ struct LiveRings {
     /// Takes a case's present state.
     mutating func note(_ record: Case) async {
         chats.remove(record.id)
-        if record.isActiveChat, record.owner == session.me.name { chats.insert(record.id) }
+        if record.isActiveChat, record.assignee == session.me.name { chats.insert(record.id) }
         rings[record.id] = session.ownsCases ? await Ring.of(record, session, callers) : nil
     }
 

@@ -16,7 +16,7 @@ final class LiveRows: Sendable {
     /// The properties of a user that affect a row's HTML. Used as the cache key for rendered rows.
     private struct Readers: Hashable {
         let language: String
-        let isOwner: Bool
+        let isAssignee: Bool
     }
 
     private struct Known {
@@ -25,7 +25,7 @@ final class LiveRows: Sendable {
         /// `version` must have removed their access.
         let record: Case?
         /// The lines that led to this version, if it is a live chat's.
-        let lines: NewLines?
+        let lines: NewChatMessages?
         /// The events of `lines`, by language.
         var lineEvents: [String: ByteBuffer] = [:]
         var rows: [Readers: ByteBuffer] = [:]
@@ -36,13 +36,13 @@ final class LiveRows: Sendable {
     private let cases = Mutex<[String: Known]>([:])
     /// The running reads, each with the version that was reported before it began.
     private let reads = Mutex<[String: (version: UInt64, task: Task<Void, any Error>)]>([:])
-    private let receipts = SharedReads<String, NewLines?>(pause: .milliseconds(10))
+    private let receipts = SharedReads<String, NewChatMessages?>(pause: .milliseconds(10))
 
     init(_ client: CaseClient) { self.client = client }
 
     /// Starts reading a case, unless the event's version or a newer one is cached or being read.
     func read(_ event: WatchEvent, _ session: Session) -> Task<Void, any Error>? {
-        let (caseID, version) = (event.caseIDText, event.version)
+        let (caseID, version) = (event.idText, event.version)
         guard cases.withLock({ $0[caseID]?.version ?? 0 }) < version else { return nil }
         return reads.withLock { reads in
             if let running = reads[caseID], running.version >= version { return running.task }
@@ -62,17 +62,17 @@ final class LiveRows: Sendable {
     }
 
     private func load(_ event: WatchEvent, _ session: Session) async throws {
-        let found = try await get(event.caseIDText, session)
-        var lines: NewLines?
-        if let found, let old = record(event.caseIDText), old.version < found.version {
-            lines = try await NewLines.read(from: old, to: found, client, session)
+        let found = try await get(event.idText, session)
+        var lines: NewChatMessages?
+        if let found, let old = record(event.idText), old.version < found.version {
+            lines = try await NewChatMessages.read(from: old, to: found, client, session)
         }
         let version = found?.version ?? event.version
         let known = Known(version: version, record: found, lines: lines)
         cases.withLock { cases in
-            guard version > cases[event.caseIDText]?.version ?? 0 else { return }
+            guard version > cases[event.idText]?.version ?? 0 else { return }
             if cases.count >= Self.casesMax { cases.removeAll(keepingCapacity: true) }
-            cases[event.caseIDText] = known
+            cases[event.idText] = known
         }
     }
 
@@ -103,14 +103,17 @@ final class LiveRows: Sendable {
             // expired. Retry with this user's token.
             try await load(event, session)
         }
-        let readers = Readers(language: session.t.code, isOwner: event.owner == session.me.name)
+        let readers = Readers(
+            language: session.t.code,
+            isAssignee: event.assignee == session.me.name
+        )
         return cases.withLock { cases in
-            guard let index = cases.index(forKey: event.caseIDText),
+            guard let index = cases.index(forKey: event.idText),
                 cases.values[index].version == event.version,
                 let record = cases.values[index].record
             else { return nil }
             let ranks = views.map { view -> (String, String?) in
-                guard view.filter.matches(record, alertsUser: event.needsYourHelp) else {
+                guard view.filter.matches(record, alertsUser: event.alertsYou) else {
                     return (view.address, nil)
                 }
                 let order = view.filter.order
@@ -124,7 +127,7 @@ final class LiveRows: Sendable {
             let markup = CaseRow(
                 record: record,
                 t: session.t,
-                isOwners: readers.isOwner,
+                isAssignees: readers.isAssignee,
                 now: session.now
             )
             let row = ServerEvent.fields(markup.html())
@@ -137,7 +140,7 @@ final class LiveRows: Sendable {
     /// rows, so call `row` first.
     func lines(of event: WatchEvent, _ session: Session) -> ByteBuffer? {
         cases.withLock { cases in
-            guard let index = cases.index(forKey: event.caseIDText),
+            guard let index = cases.index(forKey: event.idText),
                 cases.values[index].version == event.version, let lines = cases.values[index].lines
             else { return nil }
             let language = session.t.code
@@ -150,9 +153,9 @@ final class LiveRows: Sendable {
     /// Returns the event with the state of a chat's last reply, after the hint that its visitor has
     /// seen one. The hint proves that the user may see the case. Nil makes the page fetch an update.
     func receipt(after hint: WatchEvent, _ session: Session) async -> ServerEvent? {
-        guard let record = record(hint.caseIDText) else { return nil }
-        let reading = receipts.begin(hint.caseIDText) { [client] in
-            try await NewLines.read(from: record, to: record, client, session)
+        guard let record = record(hint.idText) else { return nil }
+        let reading = receipts.begin(hint.idText) { [client] in
+            try await NewChatMessages.read(from: record, to: record, client, session)
         }
         guard case .success(let lines?) = await reading.result else { return nil }
         return lines.event(session)
@@ -171,7 +174,7 @@ struct LiveView: Sendable {
     let address: String
     let filter: CaseFilter
 
-    init(_ view: DeskView, for me: Principal) {
+    init(_ view: DeskView, for me: User) {
         (self.view, address, filter) = (view, view.address, view.filter(for: me.name))
     }
 }

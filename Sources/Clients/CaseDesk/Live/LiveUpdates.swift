@@ -66,7 +66,7 @@ struct LiveUpdates: Sendable {
         let holdsChat = rings.holdsChat
         let request = WatchRequest.with {
             $0.resumeToken = cursor
-            $0.gatherMs = holdsChat ? Self.chatGatherMilliseconds : Self.gatherMilliseconds
+            $0.batchMs = holdsChat ? Self.chatGatherMilliseconds : Self.gatherMilliseconds
             $0.desk = true
             $0.hints = session.ownsCases
         }
@@ -84,13 +84,13 @@ struct LiveUpdates: Sendable {
         do {
             while let event = try await changes.next() {
                 if let hint = event.hint {
-                    var news = ServerEvent("hint", "\(hint.label) \(event.caseIDText)")
+                    var news = ServerEvent("hint", "\(hint.label) \(event.idText)")
                     if hint == .seen, let receipt = await rows.receipt(after: event, session) {
                         news = receipt
                     } else if hint == .typing, !event.actor.isEmpty {
                         let words = session.t("\(event.actorName) is typing…")
                         let line: HTML =
-                            #"<p id="colleague" role="status" data-case="\#(event.caseIDText)">\#(words)</p>"#
+                            #"<p id="colleague" role="status" data-case="\#(event.idText)">\#(words)</p>"#
                         news = ServerEvent("colleague", line)
                     }
                     try await writer.write(news.bytes)
@@ -141,39 +141,39 @@ struct LiveUpdates: Sendable {
         // For a customer, reload the whole page instead of updating single rows. This is cheap,
         // because a customer has few cases.
         guard session.me.role != .requester else {
-            return ServerEvent("page", "\(events.last?.caseIDText ?? "")").bytes
+            return ServerEvent("page", "\(events.last?.idText ?? "")").bytes
         }
         var text = ByteBuffer()
         var latest: [String: WatchEvent] = [:]
-        for event in events { latest[event.caseIDText] = event }
+        for event in events { latest[event.idText] = event }
         let changes = Array(latest.values)
-        let reads = changes.map { $0.gone ? nil : rows.read($0, session) }
+        let reads = changes.map { $0.removed ? nil : rows.read($0, session) }
         var counted = counts.begin(after: events, session)
         for (event, reading) in zip(changes, reads) {
             let row =
-                event.gone
-                ? ServerEvent(ranks: [], row: ServerEvent.fields(CaseRow.gone(event.caseIDText)))
+                event.removed
+                ? ServerEvent(ranks: [], row: ServerEvent.fields(CaseRow.gone(event.idText)))
                 : try await rows.row(of: event, reading, in: views, session)
             guard let row else { continue }
-            if !event.gone, let lines = rows.lines(of: event, session) {
+            if !event.removed, let lines = rows.lines(of: event, session) {
                 text.writeImmutableBuffer(lines)
             }
             text.writeImmutableBuffer(row.bytes)
-            if event.gone {
-                rings.forget(try CaseID(checking: event.caseIDText))
-            } else if let record = rows.record(event.caseIDText), record.version == event.version {
+            if event.removed {
+                rings.forget(try CaseID(checking: event.idText))
+            } else if let record = rows.record(event.idText), record.version == event.version {
                 await rings.note(record)
             }
         }
         if changes.contains(where: {
-            rows.record($0.caseIDText)?.mention(of: session.me.name) != nil
+            rows.record($0.idText)?.mention(of: session.me.name) != nil
         }) {
             counted.append(counts.beginMentions(session))
         }
         for (caseID, why) in alerts(events, session) {
             guard let record = rows.record(caseID) else { continue }
-            let isOffer = record.stage == .offered && record.owner == session.me.name
-            let isLine = record.isActiveChat && record.owner == session.me.name
+            let isOffer = record.stage == .offered && record.assignee == session.me.name
+            let isLine = record.isActiveChat && record.assignee == session.me.name
             let (why, chat) =
                 isOffer
                 ? (session.t("Chat from \(session.t.customer(of: record))"), "offer")
@@ -202,31 +202,33 @@ struct LiveUpdates: Sendable {
     private func alerts(_ events: [WatchEvent], _ session: Session) -> [String: String] {
         let (me, t) = (session.me, session.t)
         var found: [String: String] = [:]
-        for event in events where event.actor != me.name && !event.gone {
+        for event in events where event.actor != me.name && !event.removed {
             if event.actionName == .note,
-                rows.record(event.caseIDText)?.mention(of: me.name)?.atMs == event.atMs
+                rows.record(event.idText)?.mention(of: me.name)?.createdAtMs == event.createdAtMs
             {
-                found[event.caseIDText] = t("You were mentioned")
-            } else if event.actionName == .submitSurvey {
-                let record = rows.record(event.caseIDText)
-                guard record?.owner == me.name, record?.survey?.isBad == true else { continue }
-                found[event.caseIDText] = t("Bad rating")
-            } else if event.needsYourHelp, event.before?.needsYourHelp == false {
-                found[event.caseIDText] = t("Supervisor alert")
-            } else if event.owner == me.name {
-                let last = rows.record(event.caseIDText)?.lastMessage
-                if let before = event.before, before.owner != me.name {
-                    found[event.caseIDText] = t("A case was assigned to you")
-                } else if let last, last.customers, last.atMs == event.atMs {
-                    found[event.caseIDText] = t("A customer has replied")
+                found[event.idText] = t("You were mentioned")
+            } else if event.actionName == .rate {
+                let record = rows.record(event.idText)
+                guard record?.assignee == me.name, record?.satisfactionRating?.isBad == true else {
+                    continue
+                }
+                found[event.idText] = t("Bad rating")
+            } else if event.alertsYou, event.before?.alertsYou == false {
+                found[event.idText] = t("Supervisor alert")
+            } else if event.assignee == me.name {
+                let last = rows.record(event.idText)?.lastMessage
+                if let before = event.before, before.assignee != me.name {
+                    found[event.idText] = t("A case was assigned to you")
+                } else if let last, last.fromCustomer, last.createdAtMs == event.createdAtMs {
+                    found[event.idText] = t("A customer has replied")
                 }
             } else if let before = event.before, before.status != event.status,
                 me.role == .agent
                     ? event.status == .new || event.isHandOver
                     : event.status == .escalated && !event.isHandOver,
-                !me.takesCases, session.hasView(ofTeam: event.team)
+                !me.available, session.hasView(ofTeam: event.team)
             {
-                found[event.caseIDText] = t("New unassigned case")
+                found[event.idText] = t("New unassigned case")
             }
         }
         return found
@@ -235,6 +237,6 @@ struct LiveUpdates: Sendable {
 
 extension WatchEvent {
     fileprivate var isHandOver: Bool {
-        status == .escalated && before?.owner == PrincipalID.assistant.rawValue
+        status == .escalated && before?.assignee == UserID.assistant.rawValue
     }
 }

@@ -10,7 +10,7 @@ extension Ring {
         let (name, count) = (caller.name ?? t.customer(of: record), caller.openCases)
         let number = [record.requester.phone, caller.company].filter { !$0.isEmpty && $0 != name }
             .joined(separator: " · ")
-        let isOwn = record.owner == me.name
+        let isOwn = record.assignee == me.name
         // Supervisors see every team's cases, but only their own teams' phones concern them.
         let isTeams = me.teams.contains(record.team) || me.role == .supervisor && me.teams.isEmpty
         let open = Button(label: t("Open", context: "verb"), effect: .open)
@@ -33,7 +33,7 @@ extension Ring {
             ring.buttons = [open] + profile
             ring.opensOnce = call.agent == me.name ? call.id : nil
             return ring
-        case .answered where isTeams && record.owner.isEmpty:
+        case .answered where isTeams && record.assignee.isEmpty:
             return Ring(
                 record: record,
                 title: t("Call from \(name)"),
@@ -76,7 +76,7 @@ final class CallerCases: Sendable {
             !call.isOutbound
         else { return Caller() }
         // Staff may correct the customer during the call.
-        let customer = "\(record.requester.principal) \(record.requester.name)"
+        let customer = "\(record.requester.identity) \(record.requester.name)"
         let key = "\(record.id) \(call.id) \(session.me.role.label) \(session.me.teams) \(customer)"
         let reading = callers.withLock { callers in
             if let known = callers[key] { return known }

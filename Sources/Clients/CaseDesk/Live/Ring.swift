@@ -49,21 +49,23 @@ struct Ring: Equatable, Sendable {
     static func queries(for session: Session) -> [ListRequest] {
         [
             ListRequest.with {
-                ($0.owner, $0.statuses, $0.channel) = (session.me.name, [.assigned, .open], .chat)
+                ($0.assignee, $0.statuses, $0.channel) = (
+                    session.me.name, [.assigned, .open], .chat
+                )
             },
             ListRequest.with { $0.inCall = true },
         ]
     }
 
     private static func chat(_ record: Case, _ session: Session) -> Ring? {
-        guard record.owner == session.me.name else { return nil }
+        guard record.assignee == session.me.name else { return nil }
         guard record.stage == .offered else { return line(record, session) }
         let t = session.t
         return Ring(
             record: record,
             title: t("Chat from \(t.customer(of: record))"),
             // After an AI agent's offer, the title has the visitor's words.
-            detail: record.lastMessage?.customers == false ? record.title : record.preview,
+            detail: record.lastMessage?.fromCustomer == false ? record.title : record.preview,
             buttons: [
                 Button(label: t("Accept"), effect: .take("accept")),
                 Button(label: t("Decline"), effect: .dismiss("decline")),
@@ -76,14 +78,14 @@ struct Ring: Equatable, Sendable {
     private static func line(_ record: Case, _ session: Session) -> Ring? {
         let now = Int64(session.now.timeIntervalSince1970 * 1_000)
         guard record.isActiveChat, let last = record.lastMessage,
-            last.atMs + CaseLimits.chatIdleTime.milliseconds > now
+            last.createdAtMs + CaseLimits.chatIdleTime.milliseconds > now
         else { return nil }
         return Ring(
             record: record,
             title: session.t.customer(of: record),
-            detail: last.customers ? record.preview : "",
+            detail: last.fromCustomer ? record.preview : "",
             buttons: [Button(label: session.t("Open", context: "verb"), effect: .open)],
-            lineAtMs: last.customers ? last.atMs : 0
+            lineAtMs: last.fromCustomer ? last.createdAtMs : 0
         )
     }
 
@@ -100,7 +102,7 @@ struct Ring: Equatable, Sendable {
             : #"<button class="icon bare" data-hides="\#(record.id) \#(news ?? "") hidden" aria-label="\#(t("Hide"))" title="\#(t("Hide"))">\#(Icon.close.html())</button>"#
         return """
             <div class="strip ring" id="ring-\(record.id)" data-case="\(record.id)"\(sounds ? " data-sounds" : "")\(line)\(opens)>\
-            \(Icon.of(record.call == nil ? record.channel : .call).html())<span><b>\(t.marking(title, of: record))</b><span class="cut">\(detail)</span></span>\
+            \(Icon.of(record.call == nil ? record.channel : .phone).html())<span><b>\(t.marking(title, of: record))</b><span class="cut">\(detail)</span></span>\
             <div>\(controls)\(hide)</div></div>
             """
     }
@@ -125,6 +127,6 @@ struct Ring: Equatable, Sendable {
 }
 
 extension Case {
-    /// True for a live chat that its owner has yet to finish.
+    /// True for a live chat that its assignee has yet to finish.
     var isActiveChat: Bool { chat?.isLive == true && (status == .assigned || status == .open) }
 }

@@ -5,8 +5,8 @@ import WebPages
 
 /// Shows the @mentions of an internal note.
 struct NoteMentions {
-    let entry: CaseEntry
-    /// Returns a colleague's display name, given their principal.
+    let entry: Entry
+    /// Returns a colleague's display name, given their user.
     let name: (String) -> String
 
     /// The note's text or HTML with its mentions highlighted. Nil if it has none.

@@ -18,7 +18,7 @@ struct MergePage {
     let values: FormValues
     let key: String
     /// The two cases, older first. Empty until the user has chosen the second.
-    var pair: [(record: Case, entries: [CaseEntry])] = []
+    var pair: [(record: Case, entries: [Entry])] = []
     /// The customer of `record`.
     var customer: Customer?
     var candidates: [Case] = []
@@ -112,12 +112,13 @@ struct MergePage {
     private static func reach(of record: Case) -> Int {
         let isChatting = record.chat.map { $0.isLive && !$0.hasLeft } ?? false
         let isCalling = record.call?.state == .ringing || record.call?.state == .answered
-        return isChatting || isCalling ? 2 : record.noWay ? 0 : 1
+        return isChatting || isCalling ? 2 : record.unreachable ? 0 : 1
     }
 
     private func card(_ record: Case, isKept: Bool) -> HTML {
-        let owner =
-            record.owner.isEmpty ? t("Unassigned", context: "case") : t.staffName(record.ownerName)
+        let assignee =
+            record.assignee.isEmpty
+            ? t("Unassigned", context: "case") : t.staffName(record.assigneeName)
         let target = SLADeadline.all(of: record).min { $0.at < $1.at }.map { target -> HTML in
             #"<dt>\#(t("SLA"))</dt><dd class="\#(target.cssClass(at: session.now))">\#(target.text(t, at: session.now))</dd>"#
         }
@@ -136,7 +137,7 @@ struct MergePage {
             \(reason)<h2 id="title-\(record.id)">\(record.title)</h2><dl><dt>\(t("Case"))</dt><dd>\(record.number)</dd>\
             <dt>\(t("Customer"))</dt><dd>\(t.customer(of: record)) \(record.unverifiedMark(t))</dd>\
             <dt>\(t("Status"))</dt><dd>\(Frame.status(record.status, t))</dd><dt>\(t("Created"))</dt><dd>\(Frame.time(record.createdAtMs))</dd>\
-            <dt>\(t("Assignee"))</dt><dd>\(owner)</dd>\(target)\(tags)</dl></div>
+            <dt>\(t("Assignee"))</dt><dd>\(assignee)</dd>\(target)\(tags)</dl></div>
             """
     }
 
@@ -156,9 +157,11 @@ struct MergePage {
                 }
                 .map { (entry: $0, author: log.author($0), title: record.title) }
         }
-        return messages.sorted { $0.entry.atMs < $1.entry.atMs }.suffix(Self.previewMax).map {
+        return messages.sorted { $0.entry.createdAtMs < $1.entry.createdAtMs }.suffix(
+            Self.previewMax
+        ).map {
             """
-            <li>\(Frame.time($0.entry.atMs))<span class="cut"><b>\($0.author)</b> \($0.entry.unverifiedMark(t)) \(String($0.entry.shownText.prefix(Self.previewCharactersMax)))</span>\
+            <li>\(Frame.time($0.entry.createdAtMs))<span class="cut"><b>\($0.author)</b> \($0.entry.unverifiedMark(t)) \(String($0.entry.shownText.prefix(Self.previewCharactersMax)))</span>\
             <small class="cut">\($0.title)</small></li>
             """
         }
@@ -184,7 +187,7 @@ struct MergePage {
                 )
             )
         }
-        if target.noWay { warnings.append(t.words(for: .noWay)) }
+        if target.unreachable { warnings.append(t.words(for: .unreachable)) }
         if source.team != target.team {
             warnings.append(
                 t(

@@ -75,7 +75,7 @@ extension DeskRoutes {
         page.candidates = found.customersCases.cases
         if !words.isEmpty {
             let search = ListRequest.with {
-                ($0.words, $0.pageSize) = (
+                ($0.query, $0.pageSize) = (
                     String(words.prefix(MergePage.wordsMax)), Self.candidatesMax
                 )
             }

@@ -11,7 +11,7 @@ struct Account: Component {
     let view: DeskView
 
     private var t: Language { session.t }
-    private var me: Principal { session.me }
+    private var me: User { session.me }
 
     var html: HTML {
         let state: HTML =
@@ -77,8 +77,8 @@ struct Account: Component {
         let (why, answer): (String, String)
         if me.presence == .offline {
             (why, answer) = (t("You are offline. Colleagues may take over your cases."), "here")
-        } else if !me.takesCases, !me.switchedBy.isEmpty, me.switchedBy != me.name {
-            (why, answer) = (t("\(me.switchedBy) has set you to Away."), "available")
+        } else if !me.available, !me.availabilitySetBy.isEmpty, me.availabilitySetBy != me.name {
+            (why, answer) = (t("\(me.availabilitySetBy) has set you to Away."), "available")
         } else {
             return .nothing
         }

@@ -10,7 +10,7 @@ struct Navigation {
         case view(DeskView)
         /// The results for these words.
         case search(String)
-        case new, board, customers, reports, articles, aiAgent, settings, setup, none
+        case new, dashboard, customers, reports, articles, aiAgent, settings, setup, none
     }
 
     let session: Session
@@ -39,7 +39,7 @@ struct Navigation {
         var words = if case .find(let words) = view?.kind { words } else { "" }
         if case .search(let typed) = destination { words = typed }
         let find: HTML = """
-            <form class="find" action="/find" role="search">\(Icon.search.html())<input name="q" type="search" maxlength="\(SearchPage.wordsMax)" \
+            <form class="find" action="/search" role="search">\(Icon.search.html())<input name="q" type="search" maxlength="\(SearchPage.wordsMax)" \
             aria-label="\(t("Search cases and customers"))" placeholder="\(t("Search"))" value="\(words)" data-key="/" required><kbd aria-hidden="true">/</kbd></form>
             """
         let new: HTML = """
@@ -100,7 +100,7 @@ struct Navigation {
         let aiAgent = link("/ai-agent", t("AI agent"), .program, isCurrent: destination == .aiAgent)
         let settings = link("/settings", t("Settings"), .gear, isCurrent: destination == .settings)
         return """
-            <h2>\(t("Team"))</h2>\(link("/board", t("Dashboard"), .board, key: "G B", isCurrent: destination == .board))\
+            <h2>\(t("Team"))</h2>\(link("/dashboard", t("Dashboard"), .dashboard, key: "G B", isCurrent: destination == .dashboard))\
             \(session.seesReports ? reports : nil)\(session.seesCustomers ? customers : nil)\
             \(link(ArticleFrame.home, t("Articles"), .book, key: "G K", isCurrent: destination == .articles))\
             \(session.me.isAdmin || role == .supervisor ? [aiAgent, settings] : [])
@@ -166,7 +166,7 @@ extension Language {
         case .alerts: self("Supervisor alerts")
         case .mentions: self("Mentions")
         case .trash: self("Trash")
-        case .queue(let name), .owner(let name), .find(let name), .customer(let name),
+        case .queue(let name), .assignee(let name), .find(let name), .customer(let name),
             .saved(let name, _):
             name
         }
@@ -178,7 +178,7 @@ extension Queue {
     var title: String { displayName.isEmpty ? name : displayName }
 }
 
-extension Principal {
+extension User {
     /// The display name, or `name` if there is none.
     var title: String { displayName.isEmpty ? name : displayName }
 }
@@ -188,7 +188,7 @@ extension Icon {
         switch channel {
         case .email: .mail
         case .chat: .chat
-        case .call: .call
+        case .phone: .call
         case .api, .webForm, nil: .web
         }
     }

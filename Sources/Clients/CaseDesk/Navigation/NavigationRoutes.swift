@@ -12,7 +12,7 @@ extension DeskRoutes {
         form(router, "presence") { session, _, _, form in
             let options = CaseCallOptions(token: session.token)
             switch form["presence"] {
-            case "here": try await client.directory.stay(options: options)
+            case "here": try await client.directory.heartbeat(options: options)
             case "available": try await client.directory.setPresence(.available, options: options)
             case "offline": try await client.directory.setPresence(.offline, options: options)
             default: try await client.directory.setPresence(.away, options: options)
@@ -21,7 +21,7 @@ extension DeskRoutes {
         }
         form(router, "here") { session, _, _, form in
             let options = CaseCallOptions(token: session.token)
-            try await client.directory.stay(typingOn: CaseID(form["case"]), options: options)
+            try await client.directory.heartbeat(typingOn: CaseID(form["case"]), options: options)
             return Response(status: .noContent)
         }
         page(router, "me") { session, _, _ in html(Account(session: session, view: .mine).html) }

@@ -18,7 +18,7 @@ struct Palette: Component {
 
     var html: HTML {
         let search: HTML = """
-            <a href="/find" data-search="\(t("Search for “\("{}")”"))">\(Icon.search.html())\(t("Cases and customers"))</a>
+            <a href="/search" data-search="\(t("Search for “\("{}")”"))">\(Icon.search.html())\(t("Cases and customers"))</a>
             """
         let new: HTML = #"<a href="/new" data-command>\#(Icon.plus.html())\#(t("New case"))</a>"#
         return """

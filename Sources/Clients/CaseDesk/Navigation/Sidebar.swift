@@ -17,13 +17,13 @@ struct Sidebar: Sendable {
     var views: [SavedView] = []
 
     /// The views that show a count, apart from the queues.
-    static func counted(for me: Principal) -> [DeskView] {
+    static func counted(for me: User) -> [DeskView] {
         [.mine, .unassigned, .mentions] + (me.role == .supervisor ? [.alerts] : [])
     }
 
     /// Returns the filters whose counts add up to a view's count. A team's count is the same for
     /// all its members, so their screens can share one read of it.
-    static func parts(of view: DeskView, for me: Principal) -> [CaseFilter] {
+    static func parts(of view: DeskView, for me: User) -> [CaseFilter] {
         let whole = CaseFilter(query: view.filter(for: me.name).query)
         guard view == .unassigned, me.role != .supervisor, me.teams.count <= teamsMax else {
             return [whole]
@@ -32,7 +32,7 @@ struct Sidebar: Sendable {
     }
 
     /// Adds the sidebar's counts to the request for a page.
-    static func ask(in request: inout DeskRequest, for me: Principal) {
+    static func ask(in request: inout DeskRequest, for me: User) {
         request.counts = counted(for: me).flatMap { parts(of: $0, for: me) }.map(\.countQuery)
         request.views = true
         request.perQueue = DeskView.queue("").filter(for: me.name).countQuery
@@ -41,14 +41,14 @@ struct Sidebar: Sendable {
     init() {}
 
     /// Reads the response to a request that `ask` has prepared.
-    init(_ page: DeskResponse, for me: Principal) {
+    init(_ page: DeskResponse, for me: User) {
         var numbers = page.counts[...]
         for view in Self.counted(for: me) {
             counts[view] = Self.parts(of: view, for: me).reduce(0) { sum, _ in
                 sum + (numbers.popFirst() ?? 0)
             }
         }
-        for line in page.waiting { counts[.queue(line.queue)] = line.count }
+        for line in page.unassigned { counts[.queue(line.queue)] = line.count }
         views = page.views.map(\.view)
         for counted in page.views { counts[DeskView(counted.view)] = counted.count }
         let all = page.queues?.queues ?? []

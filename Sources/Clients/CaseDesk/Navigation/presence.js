@@ -11,7 +11,7 @@ async function tell() {
   [rests, hasActed, typedOn] = [true, false, ""];
   setTimeout(() => { rests = false; if (hasActed) tell(); }, restTime);
   try {
-    await fetchWhole("/here", { method: "POST", body });
+    await fetchWhole("/heartbeat", { method: "POST", body });
   } catch {
     return;  // Ignore the error. The user is not marked absent while the cluster is unreachable.
   }

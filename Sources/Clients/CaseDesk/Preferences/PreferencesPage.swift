@@ -12,10 +12,10 @@ struct PreferencesPage: Component {
     var isSaved = false
 
     private var t: Language { session.t }
-    private var me: Principal { session.me }
+    private var me: User { session.me }
 
     /// The form's values as they are stored.
-    static func values(of me: Principal) -> FormValues {
+    static func values(of me: User) -> FormValues {
         FormValues(["name": me.title, "signature": me.signature, "language": me.language])
     }
 

@@ -5,7 +5,7 @@ import WebPages
 /// The one control with which staff say who a case's customer is, and where replies go. Its first
 /// field searches the known customers.
 struct CustomerControl {
-    let facts: CaseFacts
+    let facts: PropertiesPanel
 
     private var t: Language { facts.session.t }
     private var record: Case { facts.opened.record }
@@ -14,10 +14,10 @@ struct CustomerControl {
         guard record.allows(.update) else { return nil }
         let requester = record.requester
         let shown = [
-            "address": requester.address, "name": requester.name, "phone": requester.phone,
+            "address": requester.email, "name": requester.name, "phone": requester.phone,
         ]
         let form = facts.form("customer", shown)
-        let hasAddress = !requester.address.isEmpty
+        let hasAddress = !requester.email.isEmpty
         let label = hasAddress ? t("Change the customer") : t("Add an address…")
         let icon: HTML? = hasAddress ? nil : Icon.plus.html()
         let doubt = record.isUnverified ? " data-unverified" : ""
@@ -72,7 +72,7 @@ extension Desk {
         let found = try await client.customers.get("\(caseID)", pageSize: 1, options: options)
         let name = record.requester.name
         guard found.customer.version > 0, !name.isEmpty, name != found.customer.name else { return }
-        let request = ChangeCustomerRequest.with { ($0.customer, $0.name) = ("\(caseID)", name) }
-        try await client.customers.change(request, options: options)
+        let request = UpdateCustomerRequest.with { ($0.customer, $0.name) = ("\(caseID)", name) }
+        try await client.customers.update(request, options: options)
     }
 }

@@ -49,7 +49,7 @@ struct CustomerPanel {
     }
 
     private var addresses: [HTML] {
-        ways(record.requester.address, customer.addresses).filter { $0 != name }.map {
+        ways(record.requester.email, customer.emails).filter { $0 != name }.map {
             #"<li>\#(Icon.mail.html())<span class="cut" title="\#($0)">\#($0)</span></li>"#
         }
     }
@@ -109,7 +109,7 @@ struct CustomerPanel {
         let all =
             hasPage
             ? ProfilePage.path(customer.id)
-            : DeskView.customer(record.requester.principal.rawValue).path
+            : DeskView.customer(record.requester.identity.rawValue).path
         let command = t("All cases of this customer")
         let count = opened.customersCaseCount
         return """

@@ -170,7 +170,7 @@ extension CustomerNote {
     /// The note with its author, and then `edit`.
     func html(_ edit: HTML? = nil) -> HTML {
         let author: HTML =
-            "<small>\(byName.isEmpty ? by : byName) · \(Frame.time(atMs, .short))</small>"
+            "<small>\(authorName.isEmpty ? self.author : authorName) · \(Frame.time(createdAtMs, .short))</small>"
         return #"<div class="remark"><p>\#(text)</p>\#(author)\#(edit)</div>"#
     }
 }

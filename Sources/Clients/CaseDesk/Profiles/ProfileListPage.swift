@@ -53,12 +53,12 @@ struct ProfileListPage: Component {
     private func row(_ customer: Customer) -> [HTML] {
         let name = t.name(of: customer)
         let doubt: HTML? = customer.isUnverified ? Frame.unverified(t) : nil
-        let ways = (customer.addresses.prefix(1) + customer.phones.prefix(1)).joined(
+        let ways = (customer.emails.prefix(1) + customer.phones.prefix(1)).joined(
             separator: " · "
         )
-        let contact = Moment(
+        let contact = RelativeTime(
             at: customer.lastContactAtMs,
-            past: t("\(Moment.gap) ago"),
+            past: t("\(RelativeTime.gap) ago"),
             t: t,
             now: session.now
         )

@@ -13,8 +13,8 @@ struct ProfilePage {
     let session: Session
     let forms: ProfileForms
     let found: CustomerResponse
-    /// The staff, for the names of the cases' owners.
-    let staff: [Principal]
+    /// The staff, for the names of the cases' assignees.
+    let staff: [User]
     /// The other customers of the same company.
     let colleagues: [Customer]
     /// The step that led to this page. See `ProfileStep`.
@@ -68,7 +68,7 @@ struct ProfilePage {
     private var buttons: HTML? {
         let crm = customer.crmLink(look: "button", t)
         guard forms.mayEdit else { return crm.map { #"<div class="row push">\#($0)</div>"# } }
-        let write = customer.addresses.first.map { address -> HTML in
+        let write = customer.emails.first.map { address -> HTML in
             let query =
                 "address=\(DeskView.encoded(address))&name=\(DeskView.encoded(customer.name))"
             return
@@ -118,11 +118,11 @@ struct ProfilePage {
         let title: HTML = isLive ? "<b>\(record.title)</b>" : "\(record.title)"
         let status =
             record.isMerged ? t("Merged", context: "status") : t.word(for: record.status)
-        let rating = record.survey.map { " · \($0.rating) / 5" } ?? ""
+        let rating = record.satisfactionRating.map { " · \($0.rating) / 5" } ?? ""
         return [
             #"<a class="row" href="\#(DeskView.mine.path)/\#(record.id)">\#(record.channelIcon(t))<span class="cut">\#(title)</span>\#(record.unverifiedMark(t))</a>"#,
             #"<span class="\#(isLive ? "" : "soft")">\#(status)\#(rating)</span>"#,
-            "\(staff.first { $0.name == record.owner }?.title ?? record.owner)",
+            "\(staff.first { $0.name == record.assignee }?.title ?? record.assignee)",
             "<small>\(Frame.time(record.shownAt, .short))</small>",
             "<small>\(record.number)</small>",
         ]
@@ -169,10 +169,10 @@ struct ProfilePage {
             let undo = forms.undoButton(merge)
             let identities = merge.identities.map { t.words(forIdentity: $0).text }
             let words = ([merge.name] + identities).filter { !$0.isEmpty }.joined(separator: " · ")
-            let author = merge.byName.isEmpty ? merge.by : merge.byName
+            let author = merge.authorName.isEmpty ? merge.author : merge.authorName
             return """
                 <form class="row" method="post" action="\(undo.action)" data-live>\(undo.fields)<p>\(words)<br>\
-                <small>\(author) · \(Frame.time(merge.atMs, .short))</small></p><button class="push">\(undo.label)</button></form>
+                <small>\(author) · \(Frame.time(merge.createdAtMs, .short))</small></p><button class="push">\(undo.label)</button></form>
                 """
         }
         return section(t("Merged profiles"), "\(items)")
@@ -182,9 +182,9 @@ struct ProfilePage {
     private var history: HTML? {
         guard !customer.history.isEmpty else { return nil }
         let items = customer.history.reversed().map { line -> HTML in
-            let author = line.byName.isEmpty ? line.by : line.byName
+            let author = line.authorName.isEmpty ? line.author : line.authorName
             return
-                "<li>\(t.words(for: line))<br><small>\(author) · \(Frame.time(line.atMs))</small></li>"
+                "<li>\(t.words(for: line))<br><small>\(author) · \(Frame.time(line.createdAtMs))</small></li>"
         }
         return section(t("Profile history"), #"<ol id="profile-history">\#(items)</ol>"#)
     }

@@ -26,9 +26,9 @@ extension DeskRoutes {
             html(try await mergePage(session, customer, query).html)
         }
         step(router, "change") { customer, form, options in
-            let request = try ChangeCustomerRequest(of: customer, form)
+            let request = try UpdateCustomerRequest(of: customer, form)
             guard request != .with({ $0.customer = customer }) else { return customer }
-            return try await client.customers.change(request, options: options).id
+            return try await client.customers.update(request, options: options).id
         }
         step(router, "merge", done: .merged) { customer, form, options in
             try await client.customers.merge(customer, with: form["with"], options: options).id
@@ -117,7 +117,7 @@ extension DeskRoutes {
         from cursor: String = ""
     ) async throws -> ProfilePage {
         let options = CaseCallOptions(token: session.token)
-        async let staff = client.directory.principals(options: options)
+        async let staff = client.directory.users(options: options)
         let found = try await client.customers.get(
             name,
             pageSize: ProfilePage.casesShown,
@@ -127,7 +127,7 @@ extension DeskRoutes {
         let customer = found.customer
         var colleagues: [Customer] = []
         if session.ownsCases, (1...Completion.wordsBytesMax).contains(customer.company.utf8.count) {
-            colleagues = try await client.customers.find(
+            colleagues = try await client.customers.search(
                 customer.company,
                 pageSize: ProfilePage.colleaguesMax + 1,
                 profilesOnly: true,
@@ -161,7 +161,7 @@ extension DeskRoutes {
         let words = (query.given("q") ?? customer.name).trimmingCharacters(in: .whitespaces)
         var matches: [Customer] = []
         if (1...Completion.wordsBytesMax).contains(words.utf8.count) {
-            matches = try await client.customers.find(
+            matches = try await client.customers.search(
                 words,
                 pageSize: Self.matchesMax,
                 options: options
@@ -189,7 +189,7 @@ extension BasicRequestContext {
     }
 }
 
-extension ChangeCustomerRequest {
+extension UpdateCustomerRequest {
     /// Reads one of the `ProfileForms`. Details that the user has not changed are left out.
     /// - Throws: `missing` for an empty note or identity.
     fileprivate init(of customer: String, _ form: FormValues) throws(CaseClientError) {

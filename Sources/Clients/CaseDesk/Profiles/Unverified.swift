@@ -15,7 +15,7 @@ extension Case {
     func unverifiedMark(_ t: Language) -> HTML? { isUnverified ? Frame.unverified(t) : nil }
 }
 
-extension CaseEntry {
+extension Entry {
     /// An entry keeps the mark after its case has been verified.
     func unverifiedMark(_ t: Language) -> HTML? { isUnverified ? Frame.unverified(t) : nil }
 }

@@ -10,7 +10,7 @@ struct RedactPage: Component {
 
     let session: Session
     let record: Case
-    let history: HistoryResponse
+    let history: ListEntriesResponse
     /// The query, or the form that was refused. Its `item` is "ENTRY.ATTACHMENT".
     let form: Form
     let key: String
@@ -52,7 +52,7 @@ struct RedactPage: Component {
     /// Links to the rest of a long history, and to the cases whose messages the conversation shows.
     private var otherPages: [HTML] {
         let merged = record.sourceLinks.map {
-            (Self.path($0.caseID, view), t("Messages of case \($0.number.label)"))
+            (Self.path($0.id, view), t("Messages of case \($0.number.label)"))
         }
         let later = history.entries.suffix(history.nextPageToken.isEmpty ? 0 : 1).map {
             (Self.path(record.id, view, after: $0.number), t("Later messages"))
@@ -60,9 +60,9 @@ struct RedactPage: Component {
         return (later + merged).map { #"<a class="link" href="\#($0)">\#($1)</a>"# }
     }
 
-    private func choices(_ entry: CaseEntry) -> [HTML] {
+    private func choices(_ entry: Entry) -> [HTML] {
         guard
-            [.created, .comment, .note, .interaction, .draft, .scheduledReply].contains(entry.kind),
+            [.created, .reply, .note, .interaction, .draft, .scheduledReply].contains(entry.kind),
             !entry.isRedacted, !entry.text.isEmpty || !entry.attachments.isEmpty
         else { return [] }
         let log = ConversationLog(
@@ -72,12 +72,12 @@ struct RedactPage: Component {
             name: { $0 },
             queues: []
         )
-        let remark: HTML? = entry.staffOnly ? "<small>\(t("Only staff see it."))</small>" : nil
+        let remark: HTML? = entry.internal ? "<small>\(t("Only staff see it."))</small>" : nil
         let excerpt =
             String(entry.shownText.prefix(Self.excerptCharactersMax))
             + (entry.shownText.dropFirst(Self.excerptCharactersMax).isEmpty ? "" : "…")
         let message: HTML = """
-            <label>\(radio(entry, 0))<span><span class="row"><b>\(log.author(entry))</b>\(Frame.time(entry.atMs))\(remark)</span>\
+            <label>\(radio(entry, 0))<span><span class="row"><b>\(log.author(entry))</b>\(Frame.time(entry.createdAtMs))\(remark)</span>\
             <span translate="no">\(excerpt)</span></span></label>
             """
         let files = zip(1..., entry.attachments).filter { !$1.isRedacted }.map {
@@ -88,7 +88,7 @@ struct RedactPage: Component {
         return [message] + files
     }
 
-    private func radio(_ entry: CaseEntry, _ attachment: Int) -> HTML {
+    private func radio(_ entry: Entry, _ attachment: Int) -> HTML {
         let value = "\(entry.number).\(attachment)"
         return
             #"<input type="radio" name="item" value="\#(value)"\#(form["item"] == value ? " checked" : "")>"#

@@ -64,7 +64,7 @@ extension DeskRoutes {
         if words.contains(where: { $0.count < 3 }) {
             form = given
             form.reject("words", session.t("Each line needs at least 3 characters."))
-        } else if let none = found, none.places == 0, none.originals == 0 {
+        } else if let none = found, none.matches == 0, none.originals == 0 {
             found = nil
             form.reject("words", session.t("These words are not in this case."))
         }
@@ -127,7 +127,7 @@ extension DeskRoutes {
         let options = CaseCallOptions(token: session.token)
         let record = try await client.cases.get(id, options: options)
         guard record.allows(.redact) else { throw HTTPError(.forbidden) }
-        let history = try await client.cases.history(
+        let history = try await client.cases.listEntries(
             id,
             after: UInt64(form["after"]) ?? 0,
             pageSize: Self.redactEntriesMax,

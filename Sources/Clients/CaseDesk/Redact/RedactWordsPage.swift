@@ -9,7 +9,7 @@ struct RedactWordsPage: Component {
     let session: Session
     let record: Case
     /// The entries from which words can be selected.
-    let entries: [CaseEntry]
+    let entries: [Entry]
     /// Its `words` has one phrase a line.
     let form: Form
     /// The places of the form's words. Nil until they have been found.
@@ -63,7 +63,7 @@ struct RedactWordsPage: Component {
     }
 
     private func confirmation(_ found: RedactionPreview) -> HTML {
-        let (places, originals) = (Int(found.places), Int(found.originals))
+        let (places, originals) = (Int(found.matches), Int(found.originals))
         let count = t("Found in \(places) place", "Found in \(places) places", count: places)
         let excerpts = found.excerpts.map { excerpt -> HTML in
             let runs = excerpt.text.map { run -> HTML in

@@ -15,21 +15,21 @@ struct Breakdown: Component {
     let address: ReportAddress
     let scope: CountScope
     let names: ReportNames
-    let groups: [Statistics]
+    let groups: [Metrics]
 
     private var t: Language { names.t }
 
     /// The group with the longest time. Nil unless at least two groups have one to compare.
-    private func slowest(in metric: Metric) -> Statistics? {
+    private func slowest(in metric: Metric) -> Metrics? {
         let measured = groups.filter { metric.value(in: $0) != nil && !name(of: $0).isEmpty }
         return measured.count > 1 ? metric.ranking(measured).first : nil
     }
 
-    private func title(of row: Statistics) -> String {
+    private func title(of row: Metrics) -> String {
         names.title(of: name(of: row), in: address.by)
     }
 
-    private func name(of row: Statistics) -> String { row.name(in: address.by) }
+    private func name(of row: Metrics) -> String { row.name(in: address.by) }
 
     var html: HTML {
         let tabs = ReportAddress.dimensions.filter(address.offers).map {
@@ -54,7 +54,7 @@ struct Breakdown: Component {
             """
     }
 
-    private func heading(_ dimension: StatisticsDimension) -> String {
+    private func heading(_ dimension: Dimension) -> String {
         switch dimension {
         case .queue, .team: t("By queue")
         case .agent: t("By agent")
@@ -101,18 +101,18 @@ struct Breakdown: Component {
         )
     }
 
-    private func link(to row: Statistics) -> HTML {
+    private func link(to row: Metrics) -> HTML {
         guard !name(of: row).isEmpty else { return "\(title(of: row))" }
         return
             #"<a class="link" href="\#(address.narrowed(to: name(of: row)).path)">\#(title(of: row))</a>"#
     }
 
-    private func number(_ metric: Metric, _ row: Statistics) -> HTML {
+    private func number(_ metric: Metric, _ row: Metrics) -> HTML {
         scope.row(name(of: row), in: address.by).number(metric, in: row, t)
     }
 
     /// A time has a bar, and the longest one a word too. Its part in business hours stands below it.
-    private func cells(_ metric: Metric, _ rows: [Statistics]) -> [HTML] {
+    private func cells(_ metric: Metric, _ rows: [Metrics]) -> [HTML] {
         guard metric.unit == .seconds else { return rows.map { number(metric, $0) } }
         let (longest, slowest) = (rows.compactMap(metric.value).max() ?? 0, slowest(in: metric))
         let inHours = business(of: metric)

@@ -29,7 +29,7 @@ struct CountScope {
     }
 
     /// A row of a breakdown.
-    func row(_ name: String, in dimension: StatisticsDimension) -> CountScope {
+    func row(_ name: String, in dimension: Dimension) -> CountScope {
         var scope = self
         if name.isEmpty {
             scope.part.withoutAgent = true
@@ -61,7 +61,7 @@ struct CountScope {
             guard let first = ReportDay(point.day), let end = report.days?.upperBound else {
                 return self
             }
-            let next: Statistics? = series.dropFirst(index + 1).first
+            let next: Metrics? = series.dropFirst(index + 1).first
             guard report.interval == .hour else {
                 let last: ReportDay = next.flatMap { ReportDay($0.day) }.map { $0 - 1 } ?? end
                 return days(first...max(first, last))
@@ -98,13 +98,13 @@ struct CountScope {
     }
 
     /// The address of the cases behind a metric of `row`.
-    func link(_ metric: Metric, in row: Statistics) -> String? {
+    func link(_ metric: Metric, in row: Metrics) -> String? {
         link(metric.list, length: row[metric.list])
     }
 
     /// Renders a metric of `row`, as a link to its cases if there are any.
-    func number(_ metric: Metric, in row: Statistics, _ t: Language) -> HTML {
-        Figure.number(metric.text(in: row, t), link: link(metric, in: row))
+    func number(_ metric: Metric, in row: Metrics, _ t: Language) -> HTML {
+        MetricTile.number(metric.text(in: row, t), link: link(metric, in: row))
     }
 
     private func query(_ count: ReportCount) -> String {

@@ -128,7 +128,7 @@ struct CountedTable: Component {
     }
 
     private func name(_ line: CountedCase) -> HTML {
-        guard let id = line.caseID else {
+        guard let id = line.id else {
             let text = line.isErased ? t("An erased case") : t("A case that you may not open")
             return #"<span class="soft">\#(text)</span>"#
         }

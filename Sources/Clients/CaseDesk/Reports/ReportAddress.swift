@@ -7,13 +7,13 @@ import WebPages
 struct ReportAddress {
     static let path = "/reports"
     /// The breakdowns, each of which is also a filter.
-    static let dimensions: [StatisticsDimension] = [.queue, .agent, .channel, .tag]
+    static let dimensions: [Dimension] = [.queue, .agent, .channel, .tag]
 
     /// Nil if the user chose dates that are no named period.
     private(set) var period: ReportPeriod?
     private(set) var days: ClosedRange<ReportDay>
-    private(set) var by: StatisticsDimension
-    private(set) var filters: [StatisticsDimension: String] = [:]
+    private(set) var by: Dimension
+    private(set) var filters: [Dimension: String] = [:]
     private(set) var today: ReportDay
 
     /// The report on today.
@@ -53,7 +53,7 @@ struct ReportAddress {
     }
 
     /// The cluster can't break one tag down by the others.
-    func offers(_ dimension: StatisticsDimension) -> Bool {
+    func offers(_ dimension: Dimension) -> Bool {
         dimension != .tag || filters[.tag] == nil
     }
 
@@ -70,13 +70,13 @@ struct ReportAddress {
         return address
     }
 
-    func grouping(by dimension: StatisticsDimension) -> ReportAddress {
+    func grouping(by dimension: Dimension) -> ReportAddress {
         var address = self
         address.by = offers(dimension) ? dimension : .queue
         return address
     }
 
-    func filtering(_ dimension: StatisticsDimension, _ value: String) -> ReportAddress {
+    func filtering(_ dimension: Dimension, _ value: String) -> ReportAddress {
         var address = self
         address.filters[dimension] = value
         return address.grouping(by: by)

@@ -32,10 +32,10 @@ enum ReportChart: String, CaseIterable {
     }
 
     /// False for a chart that would repeat another, or is about something that the team doesn't use.
-    func isShown(for total: Statistics) -> Bool {
+    func isShown(for total: Metrics) -> Bool {
         switch self {
-        case .firstResponseBusiness: total.firstAnswerBusiness != total.firstAnswer
-        case .resolutionBusiness: total.solutionBusiness != total.solution
+        case .firstResponseBusiness: total.firstResponseBusinessTime != total.firstResponseTime
+        case .resolutionBusiness: total.resolutionBusinessTime != total.resolutionTime
         case .replies, .missedCalls, .aiAgent: total[metrics[0].list] > 0
         default: true
         }
@@ -107,7 +107,8 @@ enum ReportChart: String, CaseIterable {
 
 extension CaseReport {
     fileprivate func pointsBegun(at now: Date) -> Int {
-        guard interval == .hour, let zone = zone.isEmpty ? .gmt : TimeZone(identifier: zone) else {
+        guard interval == .hour, let zone = timeZone.isEmpty ? .gmt : TimeZone(identifier: timeZone)
+        else {
             return series.count
         }
         var calendar = Calendar(identifier: .gregorian)

@@ -54,7 +54,7 @@ struct ReportPage {
 
     private func scope(_ results: Results) -> HTML {
         let zone: HTML =
-            #"<span translate="no">\#(results.report.zone.isEmpty ? "UTC" : results.report.zone)</span>"#
+            #"<span translate="no">\#(results.report.timeZone.isEmpty ? "UTC" : results.report.timeZone)</span>"#
         let compared = results.previous?.days.map {
             " · " + t("Previous period: \(t.text(of: $0))")
         }
@@ -137,7 +137,7 @@ struct ReportPage {
 
     /// Shows the latest comments, or the latest ratings if none has a comment.
     private func ratings(_ latest: [CountedCase]) -> HTML? {
-        let readable = latest.filter { $0.caseID != nil }
+        let readable = latest.filter { $0.id != nil }
         guard !readable.isEmpty else { return nil }
         let commented = readable.filter { !$0.comment.isEmpty }
         let lines = Array((commented.isEmpty ? readable : commented).prefix(Self.ratingsShown))
@@ -148,11 +148,11 @@ struct ReportPage {
             """
     }
 
-    private func figure(_ metric: Metric, _ results: Results) -> Figure {
+    private func figure(_ metric: Metric, _ results: Results) -> MetricTile {
         let total = results.report.total
         var notes: [HTML] = []
         let counts = parts(of: metric, in: total).map { count, text -> HTML in
-            Figure.number(text, link: whole.link(count, length: total[count]))
+            MetricTile.number(text, link: whole.link(count, length: total[count]))
         }
         if !counts.isEmpty { notes.append(#"<span class="parts">\#(counts)</span>"#) }
         if let business = metric.inBusinessHours, business.value(in: total) != nil {
@@ -162,7 +162,7 @@ struct ReportPage {
             let number = whole.days(days).number(metric, in: previous.total, t)
             notes.append(t.markup("Previous: \(number)"))
         }
-        return Figure(
+        return MetricTile(
             title: metric.title(t),
             value: metric.text(in: total, t),
             note: "\(notes.map { "<div>\($0)</div>" as HTML })",
@@ -171,19 +171,20 @@ struct ReportPage {
     }
 
     /// Returns the counts that make up a metric, each with its text.
-    private func parts(of metric: Metric, in total: Statistics) -> [(ReportCount, String)] {
+    private func parts(of metric: Metric, in total: Metrics) -> [(ReportCount, String)] {
         let all: [(ReportCount, String)]
         switch metric {
         case .backlog:
             all = [
-                (.unassigned, t("\(total.waiting) unassigned")), (.open, t("\(total.open) open")),
+                (.unassigned, t("\(total.unassigned) unassigned")),
+                (.open, t("\(total.open) open")),
                 (.pending, t("\(total.pending) pending or parked")),
             ]
         case .slaMet:
             let missed = total[.slaMissed]
-            all = [(.slaMet, t("\(total.inTime) met")), (.slaMissed, t("\(missed) missed"))]
+            all = [(.slaMet, t("\(total.slaMet) met")), (.slaMissed, t("\(missed) missed"))]
         case .csat:
-            let (count, rating) = (total.surveys, Metric.rating.text(in: total, t))
+            let (count, rating) = (total.ratingCount, Metric.rating.text(in: total, t))
             let text = t("\(count) rating, \(rating)", "\(count) ratings, \(rating)", count: count)
             all = [(.ratings, text)]
         case .review:

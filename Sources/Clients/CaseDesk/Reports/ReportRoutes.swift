@@ -27,7 +27,7 @@ extension DeskRoutes {
             let options = CaseCallOptions(token: session.token)
             var form = Form(session.t, try FormValues(query: request))
             async let queues = client.directory.queues(options: options)
-            async let people = client.directory.principals(options: options)
+            async let people = client.directory.users(options: options)
             let address = ReportAddress(
                 &form,
                 today: try await client.cases.today(options: options)
@@ -66,7 +66,7 @@ extension DeskRoutes {
     ) async throws -> ReportPage.Results {
         let options = CaseCallOptions(token: session.token)
         var request = address.request(for: address.days)
-        request.by = address.by
+        request.groupBy = address.by
         async let current = client.cases.report(request, options: options).attributed(to: request)
         var previous: CaseReport?
         if address.days.length <= Self.comparedDaysMax,
@@ -78,7 +78,7 @@ extension DeskRoutes {
                 .attributed(to: request)
         }
         let report = try await current
-        guard report.total.surveys > 0, session.opensReportCases else {
+        guard report.total.ratingCount > 0, session.opensReportCases else {
             return (report, previous, [])
         }
         let latest = CountScope(address, session).request(.ratings)
@@ -102,7 +102,7 @@ extension DeskRoutes {
     private func countedCases(_ session: Session, _ query: FormValues) async throws -> Response {
         let options = CaseCallOptions(token: session.token)
         async let queues = client.directory.queues(options: options)
-        async let people = client.directory.principals(options: options)
+        async let people = client.directory.users(options: options)
         let (scope, count, token) = try await selection(session, query)
         let request = scope.request(count, page: token)
         let found = try await client.cases.reportCases(request, options: options)
@@ -182,7 +182,7 @@ extension DeskRoutes {
         let address = ReportAddress(&form, today: try await client.cases.today(options: options))
         if let message = form.errors.values.min() { throw HTTPError(.badRequest, message: message) }
         var request = address.request(for: address.days)
-        if file == "breakdown.csv" { request.by = address.by }
+        if file == "breakdown.csv" { request.groupBy = address.by }
         let report = try await client.cases.report(request, options: options).attributed(
             to: request
         )
@@ -193,7 +193,7 @@ extension DeskRoutes {
                     keys: ReportCSV.Key.series(report.interval),
                     metrics: chart.metrics
                 )
-            } else if let by = request.by {
+            } else if let by = request.groupBy {
                 ReportCSV.table(Metric.resolutionAverage.ranking(report.groups), keys: [.group(by)])
             } else if file == "hours.csv" {
                 ReportCSV.table(BusiestHours(report))
@@ -201,7 +201,7 @@ extension DeskRoutes {
                 ReportCSV.table([report.total], keys: [])
             }
         let name =
-            "\(report.firstDay)-to-\(report.lastDay)-\(request.by.map { "by-\($0.label).csv" } ?? file)"
+            "\(report.firstDay)-to-\(report.lastDay)-\(request.groupBy.map { "by-\($0.label).csv" } ?? file)"
         let bytes = ByteBuffer(string: Self.byteOrderMark + text)
         return Self.csvFile(named: name, ResponseBody(byteBuffer: bytes))
     }

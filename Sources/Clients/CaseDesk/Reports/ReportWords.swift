@@ -5,12 +5,12 @@ import Translations
 /// The display names of a report's groups.
 struct ReportNames {
     let t: Language
-    private let titles: [StatisticsDimension: [String: String]]
+    private let titles: [Dimension: [String: String]]
 
-    init(t: Language, queues: [Queue], people: [Principal]) {
+    init(t: Language, queues: [Queue], people: [User]) {
         self.t = t
         let staff = people.filter { [.agent, .supervisor, .aiAgent].contains($0.role) }
-        let all: [StatisticsDimension: [(String, String)]] = [
+        let all: [Dimension: [(String, String)]] = [
             .queue: queues.map { ($0.name, $0.title) },
             .agent: staff.map { ($0.name, t.staffName($0.title)) },
             .channel: CaseChannel.allCases.map { ($0.label, t.word(for: $0)) },
@@ -19,7 +19,7 @@ struct ReportNames {
     }
 
     /// A queue or an agent that has been removed keeps its bare name.
-    func title(of name: String, in dimension: StatisticsDimension) -> String {
+    func title(of name: String, in dimension: Dimension) -> String {
         name.isEmpty && dimension == .agent ? t("No agent") : titles[dimension]?[name] ?? name
     }
 
@@ -33,7 +33,7 @@ struct ReportNames {
     }
 
     /// The choices of a filter. They include the chosen one, even if it has been removed.
-    func options(_ dimension: StatisticsDimension, chosen: String) -> [Field.Option] {
+    func options(_ dimension: Dimension, chosen: String) -> [Field.Option] {
         let names = Set(titles[dimension, default: [:]].keys).union([chosen]).subtracting([""])
         let options = names.map { (value: $0, label: title(of: $0, in: dimension)) }
         return [("", t("All"))] + options.sorted { ($0.label, $0.value) < ($1.label, $1.value) }
@@ -41,7 +41,7 @@ struct ReportNames {
 }
 
 extension Language {
-    func word(for dimension: StatisticsDimension) -> String {
+    func word(for dimension: Dimension) -> String {
         switch dimension {
         case .queue: self("Queue")
         case .team: self("Team")
@@ -69,7 +69,7 @@ extension Language {
     }
 
     /// Names a point of a series, for a chart's axis and for its table.
-    func labels(of point: Statistics, in report: CaseReport) -> (short: String, whole: String) {
+    func labels(of point: Metrics, in report: CaseReport) -> (short: String, whole: String) {
         guard let day = ReportDay(point.day) else { return (point.day, point.day) }
         switch report.interval {
         case .hour:

@@ -35,7 +35,7 @@ struct SearchAddress: Sendable {
     }
 
     var path: String {
-        "/find?"
+        "/search?"
             + ([("q", words)] + chosen).map { "\($0)=\(DeskView.encoded($1))" }
             .joined(separator: "&")
     }

@@ -45,7 +45,7 @@ struct SearchPage {
     private var field: HTML {
         let label = t("Search in everything")
         return """
-            <form class="ask" action="/find" role="search" aria-label="\(label)">\(Icon.search.html())\
+            <form class="ask" action="/search" role="search" aria-label="\(label)">\(Icon.search.html())\
             <input type="search" name="q" maxlength="\(Self.wordsMax)" value="\(address.words)" aria-label="\(label)" placeholder="\(label)" data-key="/">\
             \(address.chosen.map { Frame.hidden($0.name, $0.value) })</form>
             """
@@ -103,7 +103,7 @@ struct SearchPage {
     private var customers: HTML {
         guard !found.customers.isEmpty else { return .nothing }
         let rows = found.customers.map { customer -> HTML in
-            let details = ([customer.company] + customer.addresses + customer.phones)
+            let details = ([customer.company] + customer.emails + customer.phones)
                 .filter { !$0.isEmpty }.joined(separator: " · ")
             return """
                 <li><a href="\(ProfilePage.path(customer.id))">\(Icon.person.html())<b class="cut">\(t.name(of: customer))</b>\
@@ -114,7 +114,7 @@ struct SearchPage {
     }
 
     private func row(_ hit: SearchHit) -> HTML {
-        let record = hit.record
+        let record = hit.case
         let passages = hit.passages.map { passage -> HTML in
             let note: HTML? =
                 passage.isNote ? #"<span class="tag note">\#(t("Internal note"))</span> "# : nil
@@ -137,11 +137,11 @@ struct SearchPage {
     /// The address that opens a case at its first passage. A merged case opens within the
     /// conversation that goes on.
     private func path(to hit: SearchHit) -> String {
-        let target = hit.record.mergedInto.flatMap { targets.contains($0) ? $0 : nil }
-        let path = "\(DeskView.mine.path)/\(target ?? hit.record.id)"
+        let target = hit.case.mergedInto.flatMap { targets.contains($0) ? $0 : nil }
+        let path = "\(DeskView.mine.path)/\(target ?? hit.case.id)"
         guard let entry = hit.passages.map(\.entry).first(where: { $0 > 0 }) else { return path }
-        let isEarlier = entry + Desk.entriesShown <= hit.record.entryCount
-        let anchor = ConversationLog.anchor(entry, ofMerged: target == nil ? nil : hit.record.id)
+        let isEarlier = entry + Desk.entriesShown <= hit.case.entryCount
+        let anchor = ConversationLog.anchor(entry, ofMerged: target == nil ? nil : hit.case.id)
         return "\(path)\(isEarlier ? "?all" : "")#\(anchor)"
     }
 

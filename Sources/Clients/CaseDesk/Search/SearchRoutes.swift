@@ -42,11 +42,11 @@ extension DeskRoutes {
         of hits: [SearchHit],
         _ options: CaseCallOptions
     ) async throws -> Set<CaseID> {
-        var readable = Set(hits.map(\.record.id))
-        for id in Set(hits.compactMap(\.record.mergedInto)).subtracting(readable) {
+        var readable = Set(hits.map(\.case.id))
+        for id in Set(hits.compactMap(\.case.mergedInto)).subtracting(readable) {
             if try await readableCase("\(id)", options) != nil { readable.insert(id) }
         }
-        return readable.intersection(hits.compactMap(\.record.mergedInto))
+        return readable.intersection(hits.compactMap(\.case.mergedInto))
     }
 
     /// Returns the case that `words` name for certain: by its ID, or by its number with the sign.

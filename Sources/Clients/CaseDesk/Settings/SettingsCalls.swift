@@ -46,8 +46,8 @@ struct SettingsCalls: SettingsContent {
     }
 
     /// People and programs, without customers.
-    func staff() async throws -> [Principal] {
-        let all = try await directory.principals(options: options)
+    func staff() async throws -> [User] {
+        let all = try await directory.users(options: options)
         return Self.sorted(all.filter { $0.role != .requester }, by: \.title)
     }
 
@@ -60,7 +60,7 @@ struct SettingsCalls: SettingsContent {
     }
 
     func replies() async throws -> [SavedReply] {
-        Self.sorted(try await directory.replies(options: options), by: \.name)
+        Self.sorted(try await directory.savedReplies(options: options), by: \.name)
     }
 
     func fields() async throws -> [CustomField] { try await directory.fields(options: options) }

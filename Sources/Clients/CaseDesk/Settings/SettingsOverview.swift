@@ -9,7 +9,7 @@ struct SettingsOverview {
 
     var html: HTML {
         let t = session.t
-        let clock = status?.clockStep.map { SettingsPage.clock($0, t) }
+        let clock = status?.clockJump.map { SettingsPage.clock($0, t) }
         return SettingsPage.frame(
             session,
             title: t("Settings"),

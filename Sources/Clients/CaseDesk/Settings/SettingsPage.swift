@@ -19,7 +19,7 @@ struct SettingsPage: SettingsContent {
             title != nil || section.summary(t).isEmpty ? nil : "<p>\(section.summary(t))</p>"
         let saved = [("saved", t("Saved")), ("restored", t("Restored"))]
             .first { query.given($0.0) != nil }.map { Self.success($0.1) }
-        let clock = request.status?.clockStep.map { Self.clock($0, t) }
+        let clock = request.status?.clockJump.map { Self.clock($0, t) }
         let menu = SettingsMenu(session: session, current: section)
         return Self.frame(
             session,
@@ -135,7 +135,7 @@ struct SettingsPage: SettingsContent {
 
 extension SettingsContent {
     /// The button that undoes a removal, and leads back to this section.
-    func restoreButton(for change: DirectoryChange) -> HTML {
+    func restoreButton(for change: AuditEvent) -> HTML {
         SettingsPage.button(
             t("Restore"),
             action: url("\(section.path)/restore"),

@@ -64,9 +64,9 @@ struct SettingsSection: Equatable, Sendable {
     static func == (left: Self, right: Self) -> Bool { left.name == right.name }
 
     /// The sections that a user may open.
-    static func all(for me: Principal) -> [SettingsSection] { all.filter { $0.isOpen(to: me) } }
+    static func all(for me: User) -> [SettingsSection] { all.filter { $0.isOpen(to: me) } }
 
-    func isOpen(to me: Principal) -> Bool {
+    func isOpen(to me: User) -> Bool {
         me.isAdmin || (isForSupervisors && me.role == .supervisor)
     }
 
@@ -102,5 +102,5 @@ protocol SectionPages: SettingsContent {
     static func load(_ calls: SettingsCalls) async throws -> Self
     static func add(_ routes: SectionRoutes)
     /// The audit log's words for the changes that the section makes.
-    static var audit: [AuditWords] { get }
+    static var audit: [AuditDescriptions] { get }
 }

@@ -13,7 +13,7 @@ struct ChecklistPage {
     /// The settings as the section People reads them, with this page as the way back.
     let data: PeoplePages
     let mailboxes: [Mailbox]
-    let providers: [MailProvider]
+    let providers: [EmailProvider]
     let hasSamples: Bool
 
     private var session: Session { data.session }
@@ -88,7 +88,7 @@ struct ChecklistPage {
                 settings: data.settings,
                 queues: data.queues
             )
-            let fields = general.editor.only("desk-address")
+            let fields = general.editor.only("public-url")
             return form(fields, at: SettingsSection.general.path, t("Use this address"))
         case .hours: return offer(SettingsSection.hours.summary(t), t("Set hours"), .hours)
         case .sla: return offer(SettingsSection.slas.summary(t), t("Set targets"), .slas)
@@ -137,7 +137,7 @@ struct ChecklistPage {
         let settings = data.settings
         switch step {
         case .mailbox:
-            let addresses = mailboxes.map(\.address).joined(separator: ", ")
+            let addresses = mailboxes.map(\.email).joined(separator: ", ")
             let arrival = t("Write to it, and your email appears under Unassigned.")
             return addresses.isEmpty
                 ? box(.mail, "\(t("Email is sent through your mail relay."))", .email)
@@ -154,12 +154,12 @@ struct ChecklistPage {
             let words = Markdown(message: all.first { !$0.isEmpty } ?? "").excerpt()
             return box(.texts, SettingsPage.name(words), .email)
         case .publicAddress:
-            return box(.link, SettingsPage.name(settings["desk-address"] ?? ""), .general)
+            return box(.link, SettingsPage.name(settings["public-url"] ?? ""), .general)
         case .hours:
-            let (value, queue) = example(of: .hours, unless: "always")
+            let (value, queue) = example(of: .businessHours, unless: "always")
             return box(.clock, "\(WeekGrid().summary(of: value, t))", .hours, of: queue)
         case .sla:
-            let (value, queue) = example(of: .sla, unless: "none")
+            let (value, queue) = example(of: .slaTargets, unless: "none")
             return box(.clock, "\(SLAGrid().summary(of: value, t))", .slas, of: queue)
         case .teammates: return #"<ul class="teammates">\#(teammates)</ul>\#(invitation)"#
         case .backup: return box(.undo, "\(t("Every change is copied to the backup."))", .backup)
@@ -197,7 +197,7 @@ struct ChecklistPage {
             """
             <li class="row">\(Frame.face(person.title, isOurs: true))<b translate="no">\(person.title)</b>\
             <small class="cut" translate="no">\(person.email)</small><span>\(t.word(for: person.role))</span>\
-            <span class="push">\(PeoplePages.signInState(data.tokens.filter { $0.principal == person.name }.map(\.kind), t))</span></li>
+            <span class="push">\(PeoplePages.signInState(data.tokens.filter { $0.user == person.name }.map(\.kind), t))</span></li>
             """
         }
     }

@@ -30,8 +30,8 @@ extension SetupProgress {
         switch step {
         case .mailbox: mailbox
         case .signature: signature
-        case .publicAddress: publicAddress
-        case .hours: hours
+        case .publicAddress: publicURL
+        case .hours: businessHours
         case .sla: sla
         case .teammates: teammates
         case .backup: backup
@@ -52,7 +52,7 @@ extension SetupProgress {
     func words(_ t: Language) -> String { t("\(doneCount) of \(SetupStep.allCases.count) done") }
 }
 
-extension Principal {
+extension User {
     /// The setup's progress while the desk should offer this user the checklist.
     var unfinishedSetup: SetupProgress? { setup?.next == nil ? nil : setup }
 }

@@ -12,14 +12,14 @@ extension DeskRoutes {
         return html(page.html, status: form.isValid ? .ok : .badRequest)
     }
 
-    /// Creates the first account, and signs its owner in.
+    /// Creates the first account, and signs its assignee in.
     func setUp(_ form: Form) async throws -> Response {
         var form = form
         let t = form.t
         let request = SetUpRequest.with {
             ($0.secret, $0.displayName) = (form.required("secret"), form.required("name"))
             ($0.email, $0.company) = (form.required("email"), form.required("company"))
-            ($0.language, $0.zone) = (t.code, form["zone"])
+            ($0.language, $0.timeZone) = (t.code, form["zone"])
             $0.queueName = t("Support", context: "the name of the first queue")
         }
         guard form.isValid else { return try await firstAccountPage(form) }
@@ -35,7 +35,7 @@ extension DeskRoutes {
         } catch let error as CaseClientError where Self.isForms(error) {
             form.reject(
                 error,
-                fields: ["title": "name", "display_name": "name", "centre-name": "company"]
+                fields: ["title": "name", "display_name": "name", "company-name": "company"]
             )
         }
         return try await firstAccountPage(form)

@@ -5,7 +5,7 @@ import WebPages
 /// Tells an admin that an invitation was emailed, or why not, and then shows its link to copy.
 struct InvitationNotice {
     let invitation: InviteResponse
-    let person: Principal
+    let person: User
     /// The `scheme://host:port` of this node or its proxy, for the time before the public address is set.
     let deskOrigin: String
 
@@ -17,7 +17,7 @@ struct InvitationNotice {
         let name = person.displayName.isEmpty ? person.name : person.displayName
         let link =
             invitation.link.isEmpty ? "\(deskOrigin)/signin#\(invitation.secret)" : invitation.link
-        let reason = invitation.obstacle.map { obstacle -> HTML in
+        let reason = invitation.notSentReason.map { obstacle -> HTML in
             #"<p class="soon">\#(Self.reason(obstacle, name: name, t))</p>"#
         }
         return """
@@ -28,11 +28,11 @@ struct InvitationNotice {
             """
     }
 
-    private static func reason(_ obstacle: EmailObstacle, name: String, _ t: Language) -> String {
+    private static func reason(_ obstacle: NotSentReason, name: String, _ t: Language) -> String {
         switch obstacle {
-        case .noAddress: t("No email was sent, because \(name) has no email address.")
+        case .noEmail: t("No email was sent, because \(name) has no email address.")
         case .noMailbox: t("No email was sent, because no mailbox is connected yet.")
-        case .noDeskAddress: t("No email was sent, because the public address is not set yet.")
+        case .noPublicURL: t("No email was sent, because the public address is not set yet.")
         case .sendingFailed: t("No email was sent, because the mail server did not accept it.")
         }
     }

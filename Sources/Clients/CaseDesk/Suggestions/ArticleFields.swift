@@ -11,18 +11,18 @@ enum ArticleFields {
     private static let suggestedMax = 3
 
     static func words(for found: Suggestions) -> String {
-        ([found.scoring?.label ?? ""] + found.articles.map(\.id))
+        ([found.scoring?.label ?? ""] + found.articles.map(\.slug))
             .joined(separator: " ")
     }
 
-    static func words(for article: Article) -> String { "\(article.name) \(article.version)" }
+    static func words(for article: Article) -> String { "\(article.slug) \(article.version)" }
 
     /// Returns nil if the form has neither field. The cluster checks the values.
     static func use(in form: FormValues) -> ArticleUse? {
         var use = ArticleUse()
         var words = split(form["article"])
         if words.count >= 2, let version = UInt64(words[1]) {
-            use.article = ArticleReference(id: words[0], title: "", version: version)
+            use.article = ArticleReference(slug: words[0], title: "", version: version)
             words.removeFirst(2)
         } else {
             words = split(form["suggested"])

@@ -18,11 +18,11 @@ struct ArticleList: Component {
             isSearch ? #"<p class="soft" role="status">\#(t("No articles found."))</p>"# : nil
         let best = found.articles.first.map { article -> HTML in
             """
-            <div class="stock"><button data-take="\(article.id)" data-key="I">\(t("Insert the first article"))</button></div>
+            <div class="stock"><button data-take="\(article.slug)" data-key="I">\(t("Insert the first article"))</button></div>
             """
         }
         return """
-            <div data-aid data-suggested="\(ArticleFields.words(for: found))" data-first="\(found.articles.first?.id ?? "")">\
+            <div data-aid data-suggested="\(ArticleFields.words(for: found))" data-first="\(found.articles.first?.slug ?? "")">\
             \(rows.isEmpty ? none : "<ul>\(rows)</ul>")\(best)</div>
             """
     }
@@ -34,15 +34,15 @@ struct ArticleList: Component {
         let label = t("Insert “\(article.title)”")
         // An internal article has no button that inserts, so its key opens it.
         let end: HTML =
-            article.isPublic
+            article.public
             ? """
-            <button class="bare" id="take-\(article.id)" data-take="\(article.id)" aria-label="\(label)" data-command\(shortcut)>\
+            <button class="bare" id="take-\(article.slug)" data-take="\(article.slug)" aria-label="\(label)" data-command\(shortcut)>\
             \(t("Insert"))\(hint)</button>
-            """ : AidPanel(t: t).internalTag
+            """ : AssistantPanel(t: t).internalTag
         let sample: HTML? = article.isSample ? #"<span class="tag">\#(t("Sample"))</span>"# : nil
         return """
-            <li><button id="read-\(article.id)" data-read="\(article.id)" aria-expanded="false" \
-            data-command="\(t("Read “\(article.title)”"))"\(article.isPublic ? nil : shortcut)>\((article.isPublic ? Icon.book : .lock).html())\
+            <li><button id="read-\(article.slug)" data-read="\(article.slug)" aria-expanded="false" \
+            data-command="\(t("Read “\(article.title)”"))"\(article.public ? nil : shortcut)>\((article.public ? Icon.book : .lock).html())\
             <span class="cut" translate="no">\(article.title)</span>\
             <small class="cut" aria-hidden="true" translate="no">\(Markdown(article.text).excerpt(count: 100))</small></button>\(sample)\(end)</li>
             """

@@ -5,13 +5,13 @@ import WebPages
 /// The end of a case's sidebar: suggested articles, their search, and a language model's help.
 ///
 /// The page has only the empty bar, so that a case never waits for it. `aids.js` loads this folder's
-/// script, which fills the list with an `ArticleList`, and the panel with an `AidPanel`.
+/// script, which fills the list with an `ArticleList`, and the panel with an `AssistantPanel`.
 struct SuggestionBar: Component {
     let t: Language
     let opened: Desk.Opened
 
     var html: HTML {
-        let aids = opened.aids
+        let aids = opened.assistance
         guard aids.hasArticles || aids.hasLanguageModel else {
             return .nothing
         }
@@ -24,7 +24,7 @@ struct SuggestionBar: Component {
             <section id="aids" aria-label="\(t("Suggested articles"))" data-path="/suggestions/\(opened.record.id)" \
             data-question="\(question)" data-style="\(assets.style)" data-script="\(assets.script)" hidden\(Frame.keep(if: opened.isContinuation))>\
             <div class="panel" aria-live="polite"></div>\(list)<footer>\(aids.hasArticles ? search : nil)\(tasks.map(button))</footer>\
-            <template data-name="failed">\(AidPanel(t: t).error(t("No answer came. Please try again.")))</template></section>
+            <template data-name="failed">\(AssistantPanel(t: t).error(t("No answer came. Please try again.")))</template></section>
             """
     }
 

@@ -38,7 +38,7 @@ extension DeskRoutes {
             let origin = self.origin(of: request)
             return try await panel(session) { panel, options in
                 async let settings = client.cluster.settings(options: options)
-                let article = try await client.knowledge.get(name, options: options)
+                let article = try await client.articles.get(name, options: options)
                 let quote = ArticleQuote(try await settings, fallbackSite: origin)
                 return panel.article(article, quote: quote.text(of: article), in: caseID)
             }
@@ -95,9 +95,9 @@ extension DeskRoutes {
     /// Responds with a panel's content, or with the reason why there is none.
     private func panel(
         _ session: Session,
-        _ content: (AidPanel, CaseCallOptions) async throws -> HTML
+        _ content: (AssistantPanel, CaseCallOptions) async throws -> HTML
     ) async throws -> Response {
-        let panel = AidPanel(t: session.t)
+        let panel = AssistantPanel(t: session.t)
         do {
             return html(try await content(panel, CaseCallOptions(token: session.token)))
         } catch let error as CaseClientError {

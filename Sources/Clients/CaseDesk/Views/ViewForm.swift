@@ -22,8 +22,9 @@ struct ViewForm {
 
     private static func values(of view: SavedView) -> [(String, String)] {
         let values = [
-            ("name", view.name), ("words", view.words), ("queue", view.queue),
-            ("assignee", view.owner), ("tag", view.tag), ("priority", view.priority?.label ?? ""),
+            ("name", view.name), ("words", view.query), ("queue", view.queue),
+            ("assignee", view.assignee), ("tag", view.tag),
+            ("priority", view.priority?.label ?? ""),
             ("channel", view.channel?.label ?? ""), ("sort", view.order?.label ?? ""),
         ]
         let statuses = view.list.statuses.map { ("status.\($0.label)", $0.label) }
@@ -46,10 +47,10 @@ struct ViewForm {
             statuses: CaseStatus.allCases.filter(statuses.contains),
             priority: Priority(label: form["priority"]),
             queue: form["queue"],
-            owner: form["assignee"],
+            assignee: form["assignee"],
             tag: form["tag"],
             channel: CaseChannel(label: form["channel"]),
-            words: form["words"],
+            query: form["words"],
             order: ListOrder(label: form["sort"])
         )
     }
@@ -58,23 +59,23 @@ struct ViewForm {
         switch error.kind {
         case .exists: form.reject("name", t("This name is taken."))
         case .tooMany: form.reject("", t("There is no room for another view. Delete one first."))
-        default: form.reject(error, fields: ["owner": "assignee"])
+        default: form.reject(error, fields: ["assignee": "assignee"])
         }
     }
 
     /// `mayShare` adds the choice between an own and a shared view.
-    func fields(queues: [Queue], people: [Principal], mayShare: Bool) -> HTML {
+    func fields(queues: [Queue], people: [User], mayShare: Bool) -> HTML {
         func choice(_ name: String, _ label: String, _ options: [Field.Option]) -> HTML {
             Choice(options: [("", t("Any"))] + options, hasNames: false).html(
                 form.field(name, label)
             )
         }
-        let owners = people.filter { [.agent, .supervisor, .aiAgent].contains($0.role) }
+        let assignees = people.filter { [.agent, .supervisor, .aiAgent].contains($0.role) }
         let assignees =
-            [("me", t("Me (whoever opens the view)"))] + owners.map { ($0.name, $0.title) }
+            [("me", t("Me (whoever opens the view)"))] + assignees.map { ($0.name, $0.title) }
         let orders: [(ListOrder, String)] = [
-            (.work, t("Urgent first")), (.createdDescending, t("Newest first")),
-            (.created, t("Oldest first")), (.changedDescending, t("Last updated")),
+            (.work, t("Urgent first")), (.newest, t("Newest first")),
+            (.oldest, t("Oldest first")), (.updated, t("Last updated")),
             (.due, t("SLA due")),
         ]
         let audience = form.field(

@@ -36,17 +36,17 @@ extension DeskView {
             statuses: query.statuses.filter { $0 != .deleted },
             priority: query.priorities.first,
             queue: query.queue,
-            owner: query.owner,
+            assignee: query.assignee,
             tag: query.tag,
             channel: query.channel,
-            words: query.words,
+            query: query.query,
             order: query.order
         )
         // The view must list what the list does.
         var rest = view.list
         if query.statuses.isEmpty { (rest.statuses, view.statuses) = ([], offeredStatuses) }
         guard rest == query else { return nil }
-        if view.order == .liveFirst { view.order = .createdDescending }
+        if view.order == .activeFirst { view.order = .newest }
         return view
     }
 }
@@ -61,10 +61,10 @@ extension SearchAddress {
         return SavedView(
             statuses: status.map { [$0] } ?? DeskView(.all).offeredStatuses,
             queue: choices[.queue] ?? "",
-            owner: choices[.assignee] ?? "",
+            assignee: choices[.assignee] ?? "",
             channel: choices[.channel].flatMap { CaseChannel(label: $0) },
-            words: rest.query(now: now),
-            order: .createdDescending
+            query: rest.query(now: now),
+            order: .newest
         )
     }
 }

@@ -74,12 +74,12 @@ extension DeskRoutes {
         _ session: Session
     ) async throws -> HTML {
         let (t, options) = (session.t, CaseCallOptions(token: session.token))
-        let page = try await client.cases.desk(.with { $0.principals = true }, options: options)
+        let page = try await client.cases.desk(.with { $0.users = true }, options: options)
         let title = old == nil ? t("Save as view") : t("Edit view")
         let path = old.map(ViewForm.path(editing:)) ?? "/views/new"
         let fields = form.fields(
             queues: page.queues?.queues ?? [],
-            people: page.principals.principals,
+            people: page.users.users,
             mayShare: old == nil && session.me.role == .supervisor
         )
         let deletion = old.map { view -> HTML in

@@ -16,7 +16,7 @@ package struct MemoryLog: Sendable {
     package var configuration: Configuration
     /// A snapshot that may be sent to a follower now; nil while there is none.
     package var snapshot: Snapshot?
-    private var tail: ArraySlice<Entry> = []
+    private var tail: ArraySlice<LogEntry> = []
 
     /// Creates an empty log that starts after `base`.
     package init(
@@ -40,7 +40,7 @@ package struct MemoryLog: Sendable {
         tail.last.map { SnapshotID(index: $0.index, term: $0.term) } ?? base
     }
 
-    package var entries: ArraySlice<Entry> { tail }
+    package var entries: ArraySlice<LogEntry> { tail }
 
     /// The term at `index`; nil outside the log.
     package func term(at index: LogIndex) -> Term? {
@@ -54,7 +54,7 @@ package struct MemoryLog: Sendable {
         from first: LogIndex,
         through last: LogIndex,
         bytesMax: UInt64
-    ) -> [Entry]? {
+    ) -> [LogEntry]? {
         guard first >= firstIndex else { return nil }
         guard let start = position(of: first), last >= first else { return [] }
         let end = position(of: last) ?? tail.endIndex - 1
@@ -63,7 +63,7 @@ package struct MemoryLog: Sendable {
 
     /// Appends entries, replacing all existing entries from the first new index onward. Skips
     /// entries that are already compacted.
-    package mutating func append(_ entries: [Entry]) {
+    package mutating func append(_ entries: [LogEntry]) {
         guard let last = entries.last, last.index > base.index else { return }
         let fresh = entries.drop { $0.index <= base.index }
         guard let first = fresh.first else { return }
@@ -98,10 +98,10 @@ package struct MemoryLog: Sendable {
     }
 }
 
-extension Collection<Entry> where SubSequence == ArraySlice<Entry> {
+extension Collection<LogEntry> where SubSequence == ArraySlice<LogEntry> {
     /// Returns the longest prefix within `bytesMax`, but at least one entry. Otherwise an entry
     /// larger than the limit would block progress forever.
-    func limited(to bytesMax: UInt64) -> ArraySlice<Entry> {
+    func limited(to bytesMax: UInt64) -> ArraySlice<LogEntry> {
         var bytes: UInt64 = 0
         var count = 0
         for entry in self {

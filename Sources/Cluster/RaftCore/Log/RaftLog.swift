@@ -66,7 +66,7 @@ struct RaftLog: Sendable {
 
     /// Returns the entries from `first` through `end`, limited to `bytesMax`. Returns nil if
     /// `first` was compacted.
-    func entries(from first: LogIndex, through end: LogIndex, bytesMax: UInt64) -> [Entry]? {
+    func entries(from first: LogIndex, through end: LogIndex, bytesMax: UInt64) -> [LogEntry]? {
         guard first >= firstIndex else { return nil }
         guard first <= end else { return [] }
         precondition(end <= lastIndex, "entries beyond the end of the log")
@@ -105,7 +105,7 @@ struct RaftLog: Sendable {
 
     // MARK: Growing
 
-    mutating func append(_ entries: some Collection<Entry>) {
+    mutating func append(_ entries: some Collection<LogEntry>) {
         guard let first = entries.first else { return }
         precondition(first.index > committed, "committed entries are never replaced")
         unstable.append(entries)
@@ -115,7 +115,7 @@ struct RaftLog: Sendable {
     /// Matching entries are kept, so that a delayed message cannot truncate newer entries.
     /// - Returns: The last index now known to match. Nil if the logs differ at `previous`, or if an
     ///   entry conflicts with a committed one.
-    mutating func append(_ entries: [Entry], after previous: SnapshotID) -> LogIndex? {
+    mutating func append(_ entries: [LogEntry], after previous: SnapshotID) -> LogIndex? {
         guard contains(previous) else { return nil }
         #if CASECLUSTER_FAULTS
         let conflict = entries.firstIndex {
@@ -178,7 +178,7 @@ struct RaftLog: Sendable {
     }
 
     /// Returns the next committed entries to apply, limited by the remaining byte budget.
-    func nextCommitted(beyondDurable: Bool) -> [Entry] {
+    func nextCommitted(beyondDurable: Bool) -> [LogEntry] {
         guard hasNextCommitted(beyondDurable: beyondDurable) else { return [] }
         let next = entries(
             from: applying.next,
@@ -191,7 +191,7 @@ struct RaftLog: Sendable {
 
     /// Records that `entries` were given to the driver to apply. If the byte limit was reached, no
     /// more entries are given out until the driver reports some as applied.
-    mutating func accept(committed entries: [Entry], beyondDurable: Bool) {
+    mutating func accept(committed entries: [LogEntry], beyondDurable: Bool) {
         guard let last = entries.last?.index else { return }
         precondition(applying < last && last <= committed, "entries are handed out once, in order")
         applying = last

@@ -8,7 +8,7 @@ import Primitives
 ///
 /// Invariants: `entries` begin at `offset`, and `offset <= taken <= offset + entries.count`.
 struct UnstableLog: Sendable {
-    private(set) var entries: ArraySlice<Entry> = []
+    private(set) var entries: ArraySlice<LogEntry> = []
     /// The log index of the first element of `entries`. All earlier entries are durable. If storage
     /// has entries at or after this index, the next write replaces them.
     private(set) var offset: LogIndex
@@ -32,7 +32,7 @@ struct UnstableLog: Sendable {
     }
 
     /// The entries not yet given to the driver to write.
-    var nextEntries: ArraySlice<Entry> {
+    var nextEntries: ArraySlice<LogEntry> {
         entries.dropFirst(Int(taken.rawValue - offset.rawValue))
     }
 
@@ -44,14 +44,14 @@ struct UnstableLog: Sendable {
         snapshotTaken = snapshot != nil
     }
 
-    func slice(from first: LogIndex, through last: LogIndex) -> ArraySlice<Entry> {
+    func slice(from first: LogIndex, through last: LogIndex) -> ArraySlice<LogEntry> {
         guard last >= first, let start = position(of: first), let end = position(of: last) else {
             preconditionFailure("a slice of the unstable log outside of it")
         }
         return entries[start...end]
     }
 
-    mutating func append(_ fresh: some Collection<Entry>) {
+    mutating func append(_ fresh: some Collection<LogEntry>) {
         guard let first = fresh.first?.index else { return }
         if first <= offset {
             entries = []

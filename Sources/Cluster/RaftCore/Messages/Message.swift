@@ -78,7 +78,7 @@ package struct Message: Hashable, Sendable {
     /// The sender's commit index, or zero if the message does not carry it.
     package var commit: LogIndex
     /// The entries to append or propose.
-    package var entries: [Entry]
+    package var entries: [LogEntry]
     /// The payload of a `.snapshot` message.
     package var snapshot: Snapshot?
     /// Whether this response rejects the request.
@@ -97,7 +97,7 @@ package struct Message: Hashable, Sendable {
         logTerm: Term = .zero,
         index: LogIndex = .zero,
         commit: LogIndex = .zero,
-        entries: [Entry] = [],
+        entries: [LogEntry] = [],
         snapshot: Snapshot? = nil,
         reject: Bool = false,
         rejectHint: LogIndex = .zero,

@@ -4,7 +4,7 @@ import Primitives
 extension PayloadKind: BinaryCodable {}
 extension Message.Kind: BinaryCodable {}
 
-extension Entry: BinaryCodable {
+extension LogEntry: BinaryCodable {
     package func encode(to writer: inout ByteWriter) {
         writer.write(term)
         writer.write(index)
@@ -22,7 +22,7 @@ extension Entry: BinaryCodable {
     }
 }
 
-extension Entry {
+extension LogEntry {
     /// The encoded size of an entry without its payload: up to ten bytes each for term and index,
     /// plus the kind and the payload length. It is an upper bound, so that size limits never
     /// undercount.
@@ -32,7 +32,7 @@ extension Entry {
     var costBytes: UInt64 { UInt64(payload.count) + Self.overheadBytes }
 }
 
-extension Sequence<Entry> {
+extension Sequence<LogEntry> {
     /// The entries' total size as counted against message and batch limits.
     var costBytes: UInt64 { reduce(0) { $0 + $1.costBytes } }
 

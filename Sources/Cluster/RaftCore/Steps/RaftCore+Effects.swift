@@ -2,7 +2,7 @@ import Primitives
 
 /// Selects how the core orders writing, applying and sending: as in production, or as etcd's test
 /// scripts expect.
-enum EffectsForm {
+enum EffectsOrder {
     /// The production mode. Entries are applied only once they are durable. The core waits for a
     /// confirmation from storage only if there is something to persist.
     case product
@@ -33,7 +33,7 @@ extension RaftCore {
             || log.unstable.nextSnapshot != nil || !log.unstable.nextEntries.isEmpty
     }
 
-    func hasEffects(_ form: EffectsForm, mayWrite: Bool) -> Bool {
+    func hasEffects(_ form: EffectsOrder, mayWrite: Bool) -> Bool {
         if softState != takenSoftState || !messages.isEmpty || !readStates.isEmpty { return true }
         if wantsSnapshot, form == .product { return true }
         if log.hasNextCommitted(beyondDurable: form.beyondDurable) { return true }
@@ -45,7 +45,7 @@ extension RaftCore {
             || (form != .product && !messagesAfterWrite.isEmpty)
     }
 
-    mutating func take(_ form: EffectsForm, mayWrite: Bool) -> Effects {
+    mutating func take(_ form: EffectsOrder, mayWrite: Bool) -> Effects {
         var effects = Effects()
         if softState != takenSoftState {
             effects.softState = softState
@@ -66,7 +66,7 @@ extension RaftCore {
         return effects
     }
 
-    private mutating func takeWrite(into effects: inout Effects, _ form: EffectsForm) {
+    private mutating func takeWrite(into effects: inout Effects, _ form: EffectsOrder) {
         let mustPersist = self.mustPersist
         effects.entries = Array(log.unstable.nextEntries)
         effects.snapshot = log.unstable.nextSnapshot

@@ -6,7 +6,7 @@ import Primitives
 extension RaftCore {
     /// Returns the reason why a change cannot be appended now, or nil if it can. The check uses the
     /// locally applied configuration, which may lag.
-    func whyUnfit(_ entry: Entry) -> String? {
+    func whyUnfit(_ entry: LogEntry) -> String? {
         // Refuse a membership change that cannot be decoded, because no replica could apply it.
         guard let change = ConfigurationChange(of: entry) else { return "it can't be read" }
         // A new leader must first apply the entries of earlier terms, because they may contain
@@ -53,7 +53,7 @@ extension RaftCore {
     /// An undecodable or invalid change is skipped. All replicas skip the same changes, because
     /// they have the same entry and configuration at this point.
     @discardableResult
-    package mutating func applyConfigurationChange(_ entry: Entry) -> Configuration {
+    package mutating func applyConfigurationChange(_ entry: LogEntry) -> Configuration {
         guard entry.kind == .configurationChange, entry.index > changesAppliedThrough else {
             return configuration
         }
@@ -77,7 +77,7 @@ extension RaftCore {
     /// durably recorded the change as committed.
     private mutating func settleMembership() {
         guard role == .leader, settings.strictChanges else { return }
-        let refusal = appendOwn([Entry(term: .zero, index: .zero)])
+        let refusal = appendOwn([LogEntry(term: .zero, index: .zero)])
         precondition(refusal == nil, "an empty entry is never too large")
         settlingIndex = log.lastIndex
         broadcastAppend()
@@ -111,12 +111,12 @@ extension RaftCore {
             return
         }
         guard settings.strictChanges else {
-            _ = propose([Entry(.leaveJoint)])
+            _ = propose([LogEntry(.leaveJoint)])
             return
         }
         guard hasCommittedInTerm else { return }
         if configuration.voters.incoming.contains(id) {
-            _ = propose([Entry(.leaveJoint)])
+            _ = propose([LogEntry(.leaveJoint)])
         } else {
             handOver()
         }
@@ -159,7 +159,7 @@ extension RaftCore {
 extension ConfigurationChange {
     /// Decodes the change in an entry. Returns nil if the entry is not a configuration change or is
     /// malformed.
-    init?(of entry: Entry) {
+    init?(of entry: LogEntry) {
         guard entry.kind == .configurationChange else { return nil }
         var reader = ByteReader(entry.payload)
         do throws(ProtoDecodingError) {

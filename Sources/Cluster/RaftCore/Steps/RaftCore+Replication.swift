@@ -5,7 +5,7 @@ import Primitives
 extension RaftCore {
     // MARK: Proposals
 
-    mutating func propose(_ entries: [Entry]) -> Refusal? {
+    mutating func propose(_ entries: [LogEntry]) -> Refusal? {
         guard !entries.isEmpty else { return .empty }
         switch role {
         case .candidate, .preCandidate:
@@ -29,7 +29,7 @@ extension RaftCore {
         return proposeAsLeader(message.entries)
     }
 
-    private mutating func proposeAsLeader(_ proposed: [Entry]) -> Refusal? {
+    private mutating func proposeAsLeader(_ proposed: [LogEntry]) -> Refusal? {
         guard progress[id] != nil else { return .removed }
         // Refuse proposals during a leadership transfer, or the target would keep falling behind.
         guard transferee == .none else { return .transferring(to: transferee) }
@@ -38,7 +38,7 @@ extension RaftCore {
         for offset in entries.indices where entries[offset].kind == .configurationChange {
             if let reason = whyUnfit(entries[offset]), !settings.acceptsUnfitChanges {
                 unfit = .unfitChange(reason)
-                entries[offset] = Entry(term: .zero, index: .zero)
+                entries[offset] = LogEntry(term: .zero, index: .zero)
             } else {
                 pendingChangeIndex = LogIndex(log.lastIndex.rawValue + UInt64(offset) + 1)
             }
@@ -49,7 +49,7 @@ extension RaftCore {
     }
 
     /// Appends to the leader's own log, unless that would exceed `uncommittedBytesMax`.
-    mutating func appendOwn(_ proposed: [Entry]) -> Refusal? {
+    mutating func appendOwn(_ proposed: [LogEntry]) -> Refusal? {
         let payloadBytes = proposed.payloadBytes
         let limit = settings.uncommittedBytesMax
         // Accept any size when nothing is pending. Otherwise a command larger than the limit could
@@ -64,7 +64,7 @@ extension RaftCore {
         var index = log.lastIndex
         let entries = proposed.map { entry in
             index = index.next
-            return Entry(term: term, index: index, kind: entry.kind, payload: entry.payload)
+            return LogEntry(term: term, index: index, kind: entry.kind, payload: entry.payload)
         }
         log.append(entries)
         // Like a follower, the leader acknowledges entries only once they are durable. Even a
@@ -90,7 +90,7 @@ extension RaftCore {
         }
         // When the in-flight window is full, send an append without entries. The follower's
         // response shows whether the in-flight messages were lost.
-        var entries: [Entry] = []
+        var entries: [LogEntry] = []
         if member.state != .replicate || !member.inflights.isFull, member.next <= log.lastIndex {
             let next = log.entries(
                 from: member.next,

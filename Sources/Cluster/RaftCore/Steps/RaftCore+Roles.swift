@@ -84,7 +84,7 @@ extension RaftCore {
         pendingChangeIndex = log.lastIndex
         // Append an empty entry, because entries of earlier terms can be committed only together
         // with an entry of this term.
-        let refusal = appendOwn([Entry(term: .zero, index: .zero)])
+        let refusal = appendOwn([LogEntry(term: .zero, index: .zero)])
         precondition(refusal == nil, "an empty entry is never too large")
         settlingIndex = log.lastIndex
     }

@@ -24,7 +24,7 @@ final class BatchBuffer {
         self.position = position
     }
 
-    func append(_ entry: Entry, group: GroupID) -> EntryLocation {
+    func append(_ entry: LogEntry, group: GroupID) -> EntryLocation {
         let header = RecordHeader(
             kind: .entry,
             flags: entry.kind.rawValue,

@@ -52,7 +52,7 @@ extension ReplicationLog {
         }
     }
 
-    static func recordBytes(of entry: Entry) -> Int {
+    static func recordBytes(of entry: LogEntry) -> Int {
         RecordHeader.bytes + LogFormat.entryFixedBytes + entry.payload.count
     }
 
@@ -120,7 +120,7 @@ extension ReplicationLog {
         groups[group] ?? GroupIndex(group: group, isProvisional: false)
     }
 
-    private func put(_ entry: Entry, _ index: GroupIndex) throws(LogError) {
+    private func put(_ entry: LogEntry, _ index: GroupIndex) throws(LogError) {
         let record = LogRecord.entry(term: entry.term, index: entry.index)
         try require(record, index)
         try makeSpace(Self.recordBytes(of: entry))

@@ -40,7 +40,7 @@ extension ReplicationLog {
         from: LogIndex,
         through: LogIndex,
         bytesMax: Int
-    ) throws(LogError) -> [Entry] {
+    ) throws(LogError) -> [LogEntry] {
         guard from <= through else { return [] }
         guard let index = groups[group], from.rawValue >= index.entries.first,
             through.rawValue <= index.lastIndex
@@ -69,8 +69,8 @@ extension ReplicationLog {
 
     /// Reads entries that are known to be in the log. Nearby entries are fetched with one file
     /// read.
-    func load(_ index: GroupIndex, from: UInt64, through: UInt64) throws(LogError) -> [Entry] {
-        var found: [Entry] = []
+    func load(_ index: GroupIndex, from: UInt64, through: UInt64) throws(LogError) -> [LogEntry] {
+        var found: [LogEntry] = []
         var next = from
         while next <= through, let location = index.entries.location(of: next) {
             if let bytes = batch.bytes(at: location) {
@@ -131,7 +131,7 @@ extension ReplicationLog {
         _ index: GroupIndex,
         _ entry: UInt64,
         _ location: EntryLocation
-    ) throws(LogError) -> Entry {
+    ) throws(LogError) -> LogEntry {
         guard let header = RecordHeader(bytes), header.kind == .entry, header.group == index.group,
             RecordHeader.bytes + header.bodyBytes == bytes.count,
             header.bodyBytes >= LogFormat.entryFixedBytes,
@@ -151,6 +151,6 @@ extension ReplicationLog {
             LogFormat.entryFixedBytes,
             body.count - LogFormat.entryFixedBytes
         )
-        return Entry(term: term, index: LogIndex(entry), kind: kind, payload: Array(payload))
+        return LogEntry(term: term, index: LogIndex(entry), kind: kind, payload: Array(payload))
     }
 }

@@ -186,7 +186,7 @@ package final class ClockExchange: Sendable {
             transferTargets.set([])
             guard !state.withLock({ $0.hasCompared }) else { return }
             let floor = clock.floor
-            guard let guess = ClockJudge.guess(among: clocks, wall: wall, floor: floor) else {
+            guard let guess = ClockSkewCheck.guess(among: clocks, wall: wall, floor: floor) else {
                 return
             }
             state.withLock { state in
@@ -222,13 +222,13 @@ package final class ClockExchange: Sendable {
         _ voters: [NodeID],
         _ wall: Timestamp,
         _ monotonic: Int64
-    ) -> ClockVerdict {
+    ) -> ClockSkewResult {
         let groups = system.state.shardMap.map(\.voters)
             .filter { [node] in $0.contains(node) }
         let verdicts = ([voters] + groups).lazy.map { [self] in
             watch.verdict(own: node, voters: $0, wall: wall, monotonic: monotonic)
         }
-        return ClockVerdict.best(of: verdicts)
+        return ClockSkewResult.best(of: verdicts)
     }
 
     private func report(_ isOff: Bool, _ median: TimeSpan) {

@@ -2,24 +2,24 @@ import Primitives
 import ReplicaDriver
 import Synchronization
 
-/// A thread-safe wrapper around `ClockJudge`.
+/// A thread-safe wrapper around `ClockSkewCheck`.
 package final class ClockWatch: Sendable {
-    private let judge = Mutex(ClockJudge())
+    private let judge = Mutex(ClockSkewCheck())
 
     /// Records a sample of a peer's clock.
     package func take(_ reading: ClockReading) { judge.withLock { $0.take(reading) } }
 
-    /// Checks the local clock against the voters' clocks. See `ClockJudge.verdict`.
+    /// Checks the local clock against the voters' clocks. See `ClockSkewCheck.verdict`.
     package func verdict(
         own: NodeID,
         voters: [NodeID],
         wall: Timestamp,
         monotonic: Int64
-    ) -> ClockVerdict {
+    ) -> ClockSkewResult {
         judge.withLock { $0.verdict(own: own, voters: voters, wall: wall, monotonic: monotonic) }
     }
 
-    /// Returns the nodes whose clocks agree with the median. See `ClockJudge.agreeing`.
+    /// Returns the nodes whose clocks agree with the median. See `ClockSkewCheck.agreeing`.
     func agreeing(with median: TimeSpan, wall: Timestamp, monotonic: Int64) -> Set<NodeID> {
         judge.withLock { $0.agreeing(with: median, wall: wall, monotonic: monotonic) }
     }

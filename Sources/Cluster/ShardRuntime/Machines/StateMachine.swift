@@ -29,7 +29,7 @@ package protocol StateMachine: AnyObject, Sendable {
     /// Readers might not see the changes before `commit`. If `apply` or `commit` fails, all changes
     /// since the last commit are rolled back. Any error other than a full disk stops the node,
     /// because no later entry may be applied.
-    func apply(_ entries: [Entry]) throws -> [Answer?]
+    func apply(_ entries: [LogEntry]) throws -> [Answer?]
 
     /// Applies the leading proposals that need no I/O, as `apply` would, and returns their results.
     /// Runs on the replica's event loop: never during `apply`, but perhaps during `commit`.
@@ -54,7 +54,7 @@ extension StateMachine {
 
 /// A committed entry that this replica proposed, with the command and time that its payload encodes.
 package struct Proposal<Command> {
-    package let entry: Entry
+    package let entry: LogEntry
     package let command: Command
     package let at: Timestamp
 }

@@ -38,7 +38,7 @@ package final class ReplicaManager<Factory: ShardFactory, System: SystemGroupMac
     private let system: GroupRoute<System>
     private let logger: Logger
     private let lane: any Lane
-    private let left: LeftShards
+    private let left: RemovedShardMarkers
     private let state = Mutex(State())
 
     /// Opens the node's existing replicas and bootstraps its initial ones. They do not run until
@@ -53,7 +53,7 @@ package final class ReplicaManager<Factory: ShardFactory, System: SystemGroupMac
         self.system = system
         self.logger = logger
         self.lane = lane
-        let left = LeftShards(files: factory.recovery.files)
+        let left = RemovedShardMarkers(files: factory.recovery.files)
         self.left = left
         let machine = system.machine
         let state = machine.state
@@ -75,7 +75,7 @@ package final class ReplicaManager<Factory: ShardFactory, System: SystemGroupMac
         _ placement: System.State.Entry,
         _ state: System.State,
         _ factory: Factory,
-        _ left: LeftShards
+        _ left: RemovedShardMarkers
     ) throws -> ReplicaHost<Machine>? {
         let shard = placement.shard
         let location = factory.location(of: shard)

@@ -91,7 +91,7 @@ extension ReplicaFailure {
         case overloaded
         case tooLarge = "too-large"
         case diskFull = "disk-full"
-        case unfitChange = "unfit-change"
+        case unfitChange = "invalid-change"
         case outcomeUnknown = "outcome-unknown"
         case stopping
     }

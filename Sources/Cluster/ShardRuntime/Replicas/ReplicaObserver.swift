@@ -12,7 +12,7 @@ package protocol ReplicaObserver: Sendable {
     /// Called when a group that the node has left is durably removed from the log.
     func forgot(_ group: GroupID)
     /// Called when a replica passes committed entries to its store.
-    func delivered(_ entries: [Entry], of group: GroupID)
+    func delivered(_ entries: [LogEntry], of group: GroupID)
     /// Called after a replica has processed a batch of inputs.
     func stepped(_ status: RaftStatus)
 }

@@ -165,7 +165,7 @@ extension GroupRoute {
         _ reply: @escaping @Sendable (ReadGrant) -> Void
     ) {
         guard let local else { return reply(.refused(.notLeader(leader: nil))) }
-        let once = AnswerOnce(reply)
+        let once = OneShotReply(reply)
         let timer = eventLoop.scheduleTask(in: catchUpTime) { once.answer(.behind) }
         local.whenApplied(index) { failure in
             timer.cancel()
@@ -187,7 +187,7 @@ extension GroupRoute {
 }
 
 /// Delivers the first reply and drops all later ones.
-private final class AnswerOnce: Sendable {
+private final class OneShotReply: Sendable {
     private let reply: Mutex<(@Sendable (ReadGrant) -> Void)?>
 
     init(_ reply: @escaping @Sendable (ReadGrant) -> Void) { self.reply = Mutex(reply) }

@@ -55,7 +55,7 @@ package final class SerialThread: Lane {
     }
 
     package func perform<Value: Sendable>(_ job: @escaping @Sendable () -> Value) -> Value? {
-        let answer = Awaited<Value>()
+        let answer = BlockingResult<Value>()
         guard submit({ answer.give(job()) }) else { return nil }
         return answer.wait()
     }
@@ -89,7 +89,7 @@ package final class SerialThread: Lane {
 }
 
 /// Passes one value from another thread to a thread that is waiting for it.
-package final class Awaited<Value: Sendable>: Sendable {
+package final class BlockingResult<Value: Sendable>: Sendable {
     private let value = Mutex<Value?>(nil)
     private let given = Wake()
 

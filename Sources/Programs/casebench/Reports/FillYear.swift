@@ -52,7 +52,7 @@ struct FillYear: AsyncParsableCommand {
             let shard = ShardID(.init(index))
             let location = StoreLocation(directory: "\(dataDir)/store", name: names[index])
             let store = try ShardStore(at: location, shard: shard)
-            var year = MadeUpYear(shard: shard, cases: cases, until: now)
+            var year = SyntheticYear(shard: shard, cases: cases, until: now)
             let numbers = Array(stride(from: index, to: cases, by: names.count))
             for start in stride(from: 0, to: numbers.count, by: Self.batch) {
                 let part = numbers[start...].prefix(Self.batch)

@@ -20,7 +20,7 @@ struct ReportLoad: AsyncParsableCommand {
     var repeats: Int = 9
 
     @Option(help: "The time zone. Days that differ from those of UTC cost more.")
-    var zone = "Europe/Stockholm"
+    var timeZone = "Europe/Stockholm"
 
     private static let limitMs = 200.0
 
@@ -32,7 +32,7 @@ struct ReportLoad: AsyncParsableCommand {
         let clients = try target.clients()
         var wrong: [String] = []
         do {
-            try await clients[0].cluster.setSetting("zone", to: zone)
+            try await clients[0].cluster.setSetting("time-zone", to: timeZone)
             for probe in probes(clients[0]) {
                 let result = try await probe.measure(repeats: repeats)
                 print(result.line)
@@ -53,7 +53,7 @@ struct ReportLoad: AsyncParsableCommand {
             _ change: (inout ReportRequest) -> Void
         ) -> Probe.Variant {
             let request = ReportRequest.with {
-                ($0.days, $0.by) = (UInt32(MadeUpYear.days + 2), .queue)
+                ($0.days, $0.groupBy) = (UInt32(SyntheticYear.days + 2), .queue)
                 change(&$0)
             }
             return Probe.Variant(name: name) { [cases] in
@@ -61,20 +61,22 @@ struct ReportLoad: AsyncParsableCommand {
                 return report.isConsistent(request) && (!isAll || report.total.created == cases)
             }
         }
-        let breakdowns = StatisticsDimension.allCases.map { by in
-            variant("by \(by)", isAll: true) { $0.by = by }
+        let breakdowns = Dimension.allCases.map { by in
+            variant("by \(by)", isAll: true) { $0.groupBy = by }
         }
         let filters = [
-            variant("a queue, by agent") { ($0.queue, $0.by) = (MadeUpYear.queue(0), .agent) },
-            variant("an agent, by queue") { $0.agent = MadeUpYear.agent(0) },
+            variant("a queue, by agent") {
+                ($0.queue, $0.groupBy) = (SyntheticYear.queue(0), .agent)
+            },
+            variant("an agent, by queue") { $0.agent = SyntheticYear.agent(0) },
             variant("a channel, by queue") { $0.channel = .email },
-            variant("a tag, by queue") { $0.tag = MadeUpYear.tag(0) },
+            variant("a tag, by queue") { $0.tag = SyntheticYear.tag(0) },
         ]
         let series = [ReportInterval.week, .day].map { (interval: ReportInterval) in
             variant("by \(interval)", isAll: true) { $0.interval = interval }
         }
         let narrow = variant("a queue and a channel, by agent") {
-            ($0.queue, $0.channel, $0.by) = (MadeUpYear.queue(0), .email, .agent)
+            ($0.queue, $0.channel, $0.groupBy) = (SyntheticYear.queue(0), .email, .agent)
         }
         let short = [UInt32(1), 7, 30].map { days in variant("\(days) days") { $0.days = days } }
         return [
@@ -90,13 +92,13 @@ struct ReportLoad: AsyncParsableCommand {
 extension CaseReport {
     /// True if the parts add up to the total. They are read from different rows.
     fileprivate func isConsistent(_ request: ReportRequest) -> Bool {
-        func addsUp(_ rows: [Statistics]) -> Bool {
-            [\Statistics.created, \.resolved, \.firstAnswer.count, \.promised].allSatisfy {
+        func addsUp(_ rows: [Metrics]) -> Bool {
+            [\Metrics.created, \.resolved, \.firstResponseTime.count, \.slaTargets].allSatisfy {
                 number in
                 rows.reduce(0) { $0 + $1[keyPath: number] } == total[keyPath: number]
             }
         }
-        return addsUp(series) && (request.by == .tag || addsUp(groups))
+        return addsUp(series) && (request.groupBy == .tag || addsUp(groups))
             && busiestHours.reduce(0, +) == total.created
     }
 }

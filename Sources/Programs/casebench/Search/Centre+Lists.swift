@@ -10,7 +10,7 @@ extension Centre {
     private static let live: [CaseStatus] = [.new, .escalated, .assigned, .open, .parked, .pending]
 
     /// An agent of the smallest team, who may see the fewest cases.
-    var agent: Stage.Actor { agents[Self.teamCount - 1] }
+    var agent: BenchDirectory.Actor { agents[Self.teamCount - 1] }
 
     /// `lastChange` is the time of the newest change of a case.
     func listProbes(lastChange: Date) -> [Probe] {
@@ -25,12 +25,15 @@ extension Centre {
             ("deleted", .with { $0.statuses = [.deleted] }),
             ("due", .with { $0.order = .due }),
             ("waiting", .with { $0.order = .queue }),
-            ("alerted", .with { $0.needsHelpFrom = supervisor.name }),
-            ("unread", .with { ($0.statuses, $0.unread) = ([.closed, .archived], true) }),
+            ("alerted", .with { $0.alerted = supervisor.name }),
+            (
+                "unread",
+                .with { ($0.statuses, $0.hasUnreadFeedback) = ([.closed, .archived], true) }
+            ),
             ("ringing", .with { $0.inCall = true }),
         ]
         let orders: [ListOrder] = [
-            .work, .createdDescending, .created, .changedDescending, .liveFirst,
+            .work, .newest, .oldest, .updated, .activeFirst,
         ]
         var (probes, counts) = ([Probe](), [Probe.Variant]())
         for view in views {
@@ -74,50 +77,56 @@ extension Centre {
             ("large queue", { $0.queue = Self.queue(0) }),
             ("rare queue", { $0.queue = Self.queue(Self.rareQueue) }),
             ("team", { $0.team = Self.team(Self.teamCount - 2) }),
-            ("owner", { $0.owner = agent.name }),
-            ("rare channel", { $0.channel = MadeUpCase.rareChannel }),
+            ("assignee", { $0.assignee = agent.name }),
+            ("rare channel", { $0.channel = SyntheticCase.rareChannel }),
             ("urgent", { $0.priorities = [.urgent] }),
-            ("common tag", { $0.tag = MadeUpCase.tag(0) }),
-            ("rare tag", { $0.tag = MadeUpCase.tag(MadeUpCase.tagCount - 1) }),
-            ("just changed", { $0.changedSince = lastChange - 2 }),
+            ("common tag", { $0.tag = SyntheticCase.tag(0) }),
+            ("rare tag", { $0.tag = SyntheticCase.tag(SyntheticCase.tagCount - 1) }),
+            ("just changed", { $0.updatedSince = lastChange - 2 }),
             (
                 "common tag, small queue, calls",
-                { ($0.tag, $0.queue, $0.channel) = (MadeUpCase.tag(0), Self.queue(14), .call) }
+                { ($0.tag, $0.queue, $0.channel) = (SyntheticCase.tag(0), Self.queue(14), .phone) }
             ),
         ]
     }
 
-    private func list(_ query: ListRequest, _ name: String, by actor: Stage.Actor) -> Probe.Variant
-    {
+    private func list(
+        _ query: ListRequest,
+        _ name: String,
+        by actor: BenchDirectory.Actor
+    ) -> Probe.Variant {
         Probe.Variant(name: name) {
             let page = try await client.cases.list(query, options: actor.call)
             return page.cases.allSatisfy { record in
                 (query.statuses.isEmpty || query.statuses.contains { $0 == record.status })
                     && (query.queue.isEmpty || query.queue == record.queue)
-                    && (query.owner.isEmpty || query.owner == record.owner)
+                    && (query.assignee.isEmpty || query.assignee == record.assignee)
                     && (query.tag.isEmpty || record.tags.contains(query.tag))
                     && (query.channel == nil || query.channel == record.channel)
             }
         }
     }
 
-    private func count(_ query: ListRequest, _ name: String, by actor: Stage.Actor) -> Probe.Variant
-    {
+    private func count(
+        _ query: ListRequest,
+        _ name: String,
+        by actor: BenchDirectory.Actor
+    ) -> Probe.Variant {
         Probe.Variant(name: name) {
             try await client.cases.count([query], options: actor.call).count == 1
         }
     }
 
     /// The counts that each page of the desk asks for.
-    private func sidebar(_ actor: Stage.Actor) -> Probe.Variant {
+    private func sidebar(_ actor: BenchDirectory.Actor) -> Probe.Variant {
         var request = DeskRequest()
         request.counts = [
-            .with { ($0.owner, $0.statuses) = ("me", [.assigned, .open, .parked, .pending]) },
+            .with { ($0.assignee, $0.statuses) = ("me", [.assigned, .open, .parked, .pending]) },
             .with { $0.statuses = [.new, .escalated] },
         ]
         request.perQueue = .with { $0.statuses = Self.live }
         return Probe.Variant(name: actor.name) { [request] in
-            try await !client.cases.desk(request, options: actor.call).waiting.isEmpty
+            try await !client.cases.desk(request, options: actor.call).unassigned.isEmpty
         }
     }
 }

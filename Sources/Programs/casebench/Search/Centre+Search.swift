@@ -13,17 +13,18 @@ extension Centre {
     func searchProbes(count: Int) -> [Probe] {
         // Recent cases may be deleted, so the samples are archived ones.
         let step = max(1, (count - count / 20) / Self.samplesMax)
-        let samples = stride(from: 0, to: count - count / 20, by: step).map(MadeUpCase.init)
-        let word = MadeUpCase.word
-        let rare = word(MadeUpCase.wordCount - 1)
+        let samples = stride(from: 0, to: count - count / 20, by: step).map(SyntheticCase.init)
+        let word = SyntheticCase.word
+        let rare = word(SyntheticCase.wordCount - 1)
         let queries =
             [0, 1, 10, 100, 1_000, 10_000].map(word) + [
                 rare, "nowhere", "\(word(0)) \(word(1))", "\(word(0)) \(rare)",
                 "\(word(3_000)) \(word(4_000))", "\"\(word(0)) \(word(1))\"",
                 "\"\(word(200)) \(word(0))\"", String(word(2_000).prefix(4)),
                 "\(word(0)) queue:\(Self.queue(Self.rareQueue))", "\(word(0)) status:parked",
-                "\(word(50)) tag:\(MadeUpCase.tag(MadeUpCase.tagCount - 1))",
-                "\(word(1)) channel:api", "\(word(1)) priority:urgent", "tag:\(MadeUpCase.tag(0))",
+                "\(word(50)) tag:\(SyntheticCase.tag(SyntheticCase.tagCount - 1))",
+                "\(word(1)) channel:api", "\(word(1)) priority:urgent",
+                "tag:\(SyntheticCase.tag(0))",
             ]
         let words = [("supervisor", supervisor), ("agent", agent)].flatMap { role, actor in
             queries.map { query in
@@ -39,7 +40,7 @@ extension Centre {
                     [title = made.request.title, order = made.orderNumber] in
                     let hits = try await client.cases.search(query, options: supervisor.call).hits
                     return query == order
-                        ? hits.contains { $0.record.title == title } : !hits.isEmpty
+                        ? hits.contains { $0.case.title == title } : !hits.isEmpty
                 }
             }
         }
@@ -52,13 +53,13 @@ extension Centre {
         let completions = samples.map { made in
             let beginning = String((made.request.requester?.name ?? "").prefix(4))
             return Probe.Variant(name: beginning) {
-                _ = try await client.customers.find(beginning, options: agent.call)
+                _ = try await client.customers.search(beginning, options: agent.call)
                 return true
             }
         }
         let lists = [word(0), rare].map { words in
             Probe.Variant(name: words) {
-                _ = try await client.cases.list(.with { $0.words = words }, options: agent.call)
+                _ = try await client.cases.list(.with { $0.query = words }, options: agent.call)
                 return true
             }
         }
@@ -95,8 +96,8 @@ extension Centre {
         }
     }
 
-    private static func identity(of made: MadeUpCase) -> String {
+    private static func identity(of made: SyntheticCase) -> String {
         let requester = made.request.requester ?? Requester()
-        return requester.address.isEmpty ? requester.phone : requester.address
+        return requester.email.isEmpty ? requester.phone : requester.email
     }
 }

@@ -13,9 +13,9 @@ struct Centre: Sendable {
     private static let inFlight = 256
 
     let clients: [CaseClient]
-    let agents: [Stage.Actor]
-    let supervisor: Stage.Actor
-    let reviewer: Stage.Actor
+    let agents: [BenchDirectory.Actor]
+    let supervisor: BenchDirectory.Actor
+    let reviewer: BenchDirectory.Actor
 
     var client: CaseClient { clients[0] }
 
@@ -33,9 +33,9 @@ struct Centre: Sendable {
             try await client.directory.put(
                 Queue.with {
                     ($0.name, $0.team) = (Self.queue(number), teams[number % teams.count])
-                    if number % 2 == 0 { $0[.sla] = "first_response 8h, resolution 80h" }
+                    if number % 2 == 0 { $0[.slaTargets] = "first_response 8h, resolution 80h" }
                     // No timer may change the cases while they are measured.
-                    $0.absentTime = "90d"
+                    $0.unassignAfter = "90d"
                 }
             )
         }
@@ -44,18 +44,18 @@ struct Centre: Sendable {
             _ role: Role,
             _ teams: [String]
         ) async throws
-            -> Stage.Actor
+            -> BenchDirectory.Actor
         {
-            let principal = Principal.with {
+            let user = User.with {
                 ($0.name, $0.role, $0.teams) = ("bench-search-\(name)", role, teams)
-                if role == .agent { $0.maximum = 1_000 }
+                if role == .agent { $0.caseLimit = 1_000 }
             }
-            return try await Stage.enter(principal, client)
+            return try await BenchDirectory.enter(user, client)
         }
-        // Each run issues new tokens, and a principal may have only a few.
+        // Each run issues new tokens, and a user may have only a few.
         for token in try await client.directory.tokens()
-        where token.principal.hasPrefix("bench-search-") {
-            try await client.directory.revokeToken(token.tokenID)
+        where token.user.hasPrefix("bench-search-") {
+            try await client.directory.revokeToken(token.id)
         }
         agents = try await inParallel(teams.count * Self.agentsPerTeam, inFlight: 16) {
             try await enter("agent-\($0)", .agent, [teams[$0 % teams.count]])
@@ -69,13 +69,13 @@ struct Centre: Sendable {
         let (present, archived) = (try await stored(), count - count / 20)
         guard present < count else { return progress("the node has \(present) cases already") }
         if present <= archived {
-            try await client.cluster.setSetting("night", to: "every 5s")
+            try await client.cluster.setSetting("archive-time", to: "every 5s")
             try await add(0..<archived, present: present, isOld: true, progress)
             while case let closed = try await stored(.closed), closed > 0 {
                 progress("\(closed) cases wait for the archive")
                 try await Task.sleep(for: .seconds(2))
             }
-            try await client.cluster.setSetting("night", to: "02:00")
+            try await client.cluster.setSetting("archive-time", to: "02:00")
         }
         try await add(archived..<count, present: present, isOld: false, progress)
     }
@@ -108,10 +108,10 @@ struct Centre: Sendable {
 
     /// Every command has a key of its own, so that a repeated batch adds nothing.
     private func add(_ number: Int, isOld: Bool) async throws {
-        let made = MadeUpCase(number)
+        let made = SyntheticCase(number)
         let status = isOld ? .closed : made.recentStatus
-        let (client, owner) = (clients[number % clients.count], agents[made.agent])
-        func options(_ step: String, _ actor: Stage.Actor) -> CaseCallOptions {
+        let (client, assignee) = (clients[number % clients.count], agents[made.agent])
+        func options(_ step: String, _ actor: BenchDirectory.Actor) -> CaseCallOptions {
             var options = actor.call
             options.idempotencyKey = "bench-search-\(number)-\(step)"
             // A node that also archives and indexes may keep so many callers waiting.
@@ -119,15 +119,15 @@ struct Centre: Sendable {
             return options
         }
         var request = made.request
-        request.asOwner = status != .new
-        let id = try await client.cases.create(request, options: options("create", owner)).caseID
+        request.assignToMe = status != .new
+        let id = try await client.cases.create(request, options: options("create", assignee)).id
         guard status != .new else { return }
         // A caller who gave no address can't be written to.
-        let isReachable = request.requester?.address.isEmpty == false
+        let isReachable = request.requester?.email.isEmpty == false
         if !made.reply.isEmpty {
             let reply: CaseOperation =
-                isReachable ? .comment(made.reply, keepOpen: true) : .note(made.reply)
-            try await client.cases.execute(reply, on: id, options: options("reply", owner))
+                isReachable ? .reply(made.reply, keepOpen: true) : .note(made.reply)
+            try await client.cases.execute(reply, on: id, options: options("reply", assignee))
         }
         let text = made.closeNotes
         let end: CaseOperation =
@@ -135,12 +135,12 @@ struct Centre: Sendable {
             case .escalated: .escalate(to: .supervisor, reason: text)
             case .parked: .park(reason: text)
             case .pending where isReachable: .requestInfo(text)
-            case .resolved where isReachable: .proposeSolution(note: "Done.", message: text)
+            case .resolved where isReachable: .resolve(note: "Done.", message: text)
             case .closed: .close(notes: text)
             case .deleted: .delete(reason: text)
             default: .note(text)
             }
-        let actor = status == .deleted ? supervisor : owner
+        let actor = status == .deleted ? supervisor : assignee
         try await client.cases.execute(end, on: id, options: options("end", actor))
     }
 }

@@ -102,7 +102,7 @@ struct SearchLoad: AsyncParsableCommand {
         }
         let verdict = memory > Self.memoryBytesMax ? "; MISSES 500 MB" : ""
         print("the node's memory with \(count) cases: at most \(memory / 1_000_000) MB\(verdict)")
-        let text = (0..<count).reduce(0) { $0 + MadeUpCase($1).textBytes }
+        let text = (0..<count).reduce(0) { $0 + SyntheticCase($1).textBytes }
         let index = try dataDir.map(Self.indexBytes)
         if let index {
             let ratio = (Double(index) / Double(text) * 100).rounded() / 100

@@ -1,7 +1,7 @@
 import ArgumentParser
 import CaseClient
 
-struct FileOptions: ParsableArguments {
+struct AttachmentOptions: ParsableArguments {
     @Option(
         name: .customLong("attach"),
         help: .init("A file to attach. Repeatable; 25 MiB in all.", valueName: "path"),
@@ -53,7 +53,7 @@ struct AttachmentCommand: SessionCommand {
     func run(_ session: Session) async throws {
         let id = try await session.caseID(caseID)
         for number in UInt32(0)... {
-            let chunk = try await session.client.cases.file(
+            let chunk = try await session.client.cases.attachment(
                 id,
                 entry: entry,
                 attachment: attachment,

@@ -92,7 +92,7 @@ struct BulkChoice: ParsableArguments {
             guard !macro.text.trimmed.isEmpty else { throw Failure(.badInput, "--reply is empty") }
         }
         if let savedReply {
-            let replies = try await session.client.directory.replies()
+            let replies = try await session.client.directory.savedReplies()
             guard let found = replies.first(where: { $0.name == savedReply }) else {
                 throw Failure(
                     .notFound,

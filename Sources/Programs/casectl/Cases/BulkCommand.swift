@@ -15,14 +15,14 @@ struct BulkCommand: AsyncParsableCommand {
             that version. A single dash reads the cases from standard input, one on each line, also as \
             the JSON of "case list".
 
-            The same command with the same --key does nothing twice. Every case that fails is named \
+            The same command with the same --idempotency-key does nothing twice. Every case that fails is named \
             with its reason, and the exit status is then 2. JSON: one line for each case.
 
             EXAMPLES
               casectl case bulk ID OTHER_ID --add-tag outage --priority high
               casectl case bulk ID OTHER_ID --assign eva
               casectl case list --tag outage --status open --all -o json > outage.json
-              casectl case bulk - --saved-reply Fixed --resolve --key fix < outage.json
+              casectl case bulk - --saved-reply Fixed --resolve --idempotency-key fix < outage.json
             """
     )
 
@@ -60,9 +60,11 @@ struct BulkCommand: AsyncParsableCommand {
             if isReply, total > 1, !yes {
                 try Terminal.confirm("Send this reply to the customers of \(total) cases?")
             }
-            let key = keyOption.key ?? session.client.makeKey()
+            let key = keyOption.idempotencyKey ?? session.client.makeKey()
             // The key comes first, because an interrupted run can be finished only with it.
-            if keyOption.key == nil { Terminal.note("to repeat this safely, add --key \(key)") }
+            if keyOption.idempotencyKey == nil {
+                Terminal.note("to repeat this safely, add --idempotency-key \(key)")
+            }
             var meter = ProgressMeter(isShown: Terminal.isWatched)
             var (done, failed) = (0, 0)
             var line: String { "\(done) of \(total) done, \(failed) failed" }
@@ -89,7 +91,7 @@ struct BulkCommand: AsyncParsableCommand {
                 "\(failed) of \(total) cases failed",
                 hints: [
                     isOpen
-                        ? "repeat the command with --key \(key); it does nothing twice"
+                        ? "repeat the command with --idempotency-key \(key); it does nothing twice"
                         : "a refusal is stored under its key: to try again, name only those cases, with another key"
                 ]
             )

@@ -9,7 +9,7 @@ struct CaseCommand: AsyncParsableCommand {
             A text is the last argument, or the value of --text. A single dash reads it from standard input.
 
             EXAMPLES
-              casectl case create - --requester-address eva@example.com < letter.txt
+              casectl case create - --requester-email eva@example.com < letter.txt
               casectl case show ID
               casectl case resolve ID "Try again" --note "Reset"
               casectl case close ID "Duplicate" --expect-version 4
@@ -20,7 +20,7 @@ struct CaseCommand: AsyncParsableCommand {
                 subcommands: [
                     CreateCommand.self,
                     ShowCommand.self, ListCommand.self, HistoryCommand.self, VerifyCommand.self,
-                    RawCommand.self, AttachmentCommand.self, ReadMentionCommand.self,
+                    OriginalEmailCommand.self, AttachmentCommand.self, ReadMentionCommand.self,
                 ]
             )
         ] + verbs + [

@@ -6,10 +6,10 @@ import CommonMark
 extension Session {
     /// Prints a command's receipt on one line.
     func show(_ receipt: Receipt) throws {
-        let owner = receipt.owner.isEmpty ? "nobody" : receipt.owner
+        let assignee = receipt.assignee.isEmpty ? "nobody" : receipt.assignee
         let line =
-            "\(receipt.caseID)  \(label(receipt.statusIfKnown))  version \(receipt.version)  "
-            + "owner \(owner)  \(receipt.number)\n"
+            "\(receipt.id)  \(label(receipt.statusIfKnown))  version \(receipt.version)  "
+            + "assignee \(assignee)  \(receipt.number)\n"
             + receipt.notMentioned.map { "\($0) may not read this case, and was not notified\n" }
             .joined()
             + (receipt.unblockedSender.isEmpty ? "" : "unblocked \(receipt.unblockedSender)\n")
@@ -27,45 +27,48 @@ extension Session {
         lines.add("status", label(record.statusIfKnown))
         if let spam = record.spam { lines.add("spam", "\(spam.reason.label) \(spam.source)") }
         lines.add("version", "\(record.version)")
-        lines.add("owner", record.owner)
+        lines.add("assignee", record.assignee)
         lines.add("mentions", record.mentions.map(\.name).joined(separator: ", "))
         lines.add("queue", record.queue)
         lines.add("team", record.team)
         lines.add("priority", label(record.priority))
         lines.add("requester", record.marking(Self.people(record.requester)))
-        lines.add("cc", record.copies.joined(separator: ", "))
+        lines.add("cc", record.cc.joined(separator: ", "))
         lines.add("channel", label(record.channel))
         for fact in record.channelInfo { lines.add("  \(fact.name)", fact.value) }
         lines.add("tags", record.tags.joined(separator: ", "))
         for field in record.fields { lines.add("field \(field.name)", field.value) }
         for link in record.links {
             let number = link.number == .zero ? "" : "  \(link.number)"
-            lines.add(link.kind.words, link.caseIDText + number)
+            lines.add(link.kind.words, link.idText + number)
         }
         if let escalation = record.escalation {
-            lines.add("escalated by", escalation.by.rawValue)
+            lines.add("escalated by", escalation.author.rawValue)
             lines.add("escalated to", escalation.target.text)
             lines.add("escalated for", escalation.reason)
         }
-        for call in record.helpCalls {
+        for call in record.alerts {
             lines.add("supervisor alert", "\(call.reason.label) since \(Times.text(call.sinceMs))")
         }
         lines.add("parked for", record.parkedReason)
-        if let externalWait = record.externalWait {
+        if let externalWait = record.thirdPartyWait {
             lines.add("waits for", "\(externalWait.party): \(externalWait.reason)")
         }
         lines.add("created", Times.text(record.createdAtMs))
         lines.add("updated", Times.text(record.updatedAtMs))
         lines.add("first response", Times.text(record.firstResponseAtMs))
         lines.add("resolved", Times.text(record.resolvedAtMs))
-        lines.add(record.status == .parked ? "parked until" : "due", Times.text(record.dueAtMs))
-        lines.add("response SLA target", Times.text(record.answerDueMs))
-        lines.add("resolution SLA target", Times.text(record.solutionDueMs))
+        lines.add(
+            record.status == .parked ? "parked until" : "due",
+            Times.text(record.nextTimerAtMs)
+        )
+        lines.add("response SLA target", Times.text(record.responseDueAtMs))
+        lines.add("resolution SLA target", Times.text(record.resolutionDueAtMs))
         lines.add("closed", Times.text(record.closedAtMs))
         lines.add("archived", Times.text(record.archivedAtMs))
         for delivery in record.deliveries { lines.add("sending", delivery.text) }
         if let draft = record.draft {
-            lines.add("draft by \(draft.by)", Markdown(message: draft.text).plainText())
+            lines.add("draft by \(draft.author)", Markdown(message: draft.text).plainText())
         }
         if let reply = record.scheduledReply {
             let state = reply.isDraft ? ", now a draft: \(reply.holdReason.label)" : ""
@@ -80,12 +83,14 @@ extension Session {
         }
         if record.reopenCount > 0 { lines.add("reopened", "\(record.reopenCount) times") }
         for sender in record.senders {
-            lines.add("sender", "\(sender.address): \(sender.kind.label)")
+            lines.add("sender", "\(sender.email): \(sender.kind.label)")
         }
         if let review = record.review {
-            lines.add("review", "\(review.mark) \(review.remarks)")
+            lines.add("review", "\(review.rating) \(review.comment)")
         }
-        if let survey = record.survey { lines.add("survey", "\(survey.rating) \(survey.text)") }
+        if let survey = record.satisfactionRating {
+            lines.add("survey", "\(survey.rating) \(survey.text)")
+        }
         if let call = record.call {
             let parts = [
                 call.isOutbound ? "outgoing" : "", call.state.label, call.agent,
@@ -94,13 +99,13 @@ extension Session {
             ]
             lines.add("call", parts.filter { !$0.isEmpty }.joined(separator: ", "))
         }
-        if record.unread { lines.add("unread", "the customer's last words") }
+        if record.hasUnreadFeedback { lines.add("unread", "the customer's last words") }
         lines.add("entries", "\(record.entryCount)")
         return lines.text
     }
 
     static func people(_ requester: Requester) -> String {
-        [requester.name, requester.address, requester.phone, requester.principal.rawValue]
+        [requester.name, requester.email, requester.phone, requester.identity.rawValue]
             .filter { !$0.isEmpty }
             .joined(separator: ", ")
     }
@@ -135,12 +140,12 @@ extension EscalationTarget {
     }
 }
 
-extension PendingDelivery {
+extension Delivery {
     /// The delivery as text, such as `entry 4 by email; tried 2 times, again at …: 451 try later`.
     var text: String {
-        var text = "entry \(entry) by email\(copy > 0 ? ", copy \(copy)" : "")"
-        if tries > 0 { text += "; tried \(tries) times, again at \(Times.text(nextAtMs))" }
-        return problem.isEmpty ? text : "\(text): \(problem)"
+        var text = "entry \(entry) by email\(recipient > 0 ? ", copy \(recipient)" : "")"
+        if attempts > 0 { text += "; tried \(attempts) times, again at \(Times.text(nextAtMs))" }
+        return error.isEmpty ? text : "\(text): \(error)"
     }
 }
 
@@ -149,5 +154,5 @@ extension Case {
     func marking(_ text: String) -> String { isUnverified ? "\(text) (Unverified)" : text }
 
     /// The earlier of the SLA targets for a response and a resolution, or 0 if the case has neither.
-    var slaTargetAt: Int64 { [answerDueMs, solutionDueMs].filter { $0 > 0 }.min() ?? 0 }
+    var slaTargetAt: Int64 { [responseDueAtMs, resolutionDueAtMs].filter { $0 > 0 }.min() ?? 0 }
 }

@@ -24,7 +24,7 @@ struct VerbOptions: ParsableArguments {
 }
 
 /// The options that add or remove Cc recipients, for commands that write to the customer.
-struct CopyOptions: ParsableArguments {
+struct CcOptions: ParsableArguments {
     @Option(help: "Also send it to this email address. Repeatable.")
     var cc: [String] = []
 
@@ -32,12 +32,12 @@ struct CopyOptions: ParsableArguments {
     var bcc: [String] = []
 
     @Option(help: "Leave out this address of the customer's Cc list. Repeatable.")
-    var without: [String] = []
+    var removeCc: [String] = []
 }
 
 extension CaseOperation {
-    func inCopy(_ options: CopyOptions) -> CaseOperation {
-        inCopy(to: options.cc, without: options.without).inBlindCopy(to: options.bcc)
+    func inCopy(_ options: CcOptions) -> CaseOperation {
+        inCopy(to: options.cc, without: options.removeCc).inBlindCopy(to: options.bcc)
     }
 }
 
@@ -54,7 +54,7 @@ extension CaseVerb {
 extension VerbOptions {
     /// Executes the operation returned by `action` and prints the receipt.
     func perform(_ action: (Session) async throws -> CaseOperation) async throws {
-        try await Session.run(global, key: keyOption.key) { session in
+        try await Session.run(global, key: keyOption.idempotencyKey) { session in
             let receipt = try await session.client.cases.execute(
                 try await action(session),
                 on: session.caseID(caseID),

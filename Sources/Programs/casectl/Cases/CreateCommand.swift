@@ -8,7 +8,7 @@ struct CreateCommand: AsyncParsableCommand, TextCommand {
         discussion: """
             EXAMPLES
               casectl case create "The door is stuck" --requester-name "Eva Lind"
-              casectl case create - --as-owner --channel call --requester-name "Eva"
+              casectl case create - --assign-to-me --channel call --requester-name "Eva"
               casectl case create "Again" --requester-name Ann --link follow-up-of:ID
             """
     )
@@ -40,7 +40,7 @@ struct CreateCommand: AsyncParsableCommand, TextCommand {
     var requesterName: String = ""
 
     @Option(help: "The requester's email address.")
-    var requesterAddress: String = ""
+    var requesterEmail: String = ""
 
     @Option(help: "The requester's number, as +46701234567.")
     var requesterPhone: String = ""
@@ -70,9 +70,9 @@ struct CreateCommand: AsyncParsableCommand, TextCommand {
     var link: [String] = []
 
     @Flag(help: "Assign the case to yourself: for an agent on a call, or an AI agent.")
-    var asOwner = false
+    var assignToMe = false
 
-    @OptionGroup var attached: FileOptions
+    @OptionGroup var attached: AttachmentOptions
     @OptionGroup var keyOption: KeyOption
     @OptionGroup var global: GlobalOptions
 
@@ -80,7 +80,7 @@ struct CreateCommand: AsyncParsableCommand, TextCommand {
         let facts = try channelInfo.map { try NamedValues.read($0, option: "--channel-info") }
         let fields = try field.map { try NamedValues.read($0, option: "--field") }
         let links = try link.map(Self.readLink)
-        try await Session.run(global, key: keyOption.key) { session in
+        try await Session.run(global, key: keyOption.idempotencyKey) { session in
             var new = CreateRequest()
             new.message = try text.read()
             new.title = title
@@ -92,18 +92,18 @@ struct CreateCommand: AsyncParsableCommand, TextCommand {
             new.fields = fields
             new.links = links
             new.externalID = externalID
-            new.asOwner = asOwner
+            new.assignToMe = assignToMe
             new.send = send
-            (new.copyTo, new.bcc) = (cc, bcc)
+            (new.cc, new.bcc) = (cc, bcc)
             let who = Requester(
-                principal: .init(requester),
+                identity: .init(requester),
                 name: requesterName,
-                address: requesterAddress,
+                email: requesterEmail,
                 phone: requesterPhone
             )
             if who != Requester() { new.requester = who }
             let options = CaseCallOptions(idempotencyKey: session.key ?? session.client.makeKey())
-            new.files = try await session.upload(attached.paths, for: nil, options)
+            new.attachments = try await session.upload(attached.paths, for: nil, options)
             try session.show(try await session.client.cases.create(new, options: options))
         }
     }
@@ -115,7 +115,7 @@ struct CreateCommand: AsyncParsableCommand, TextCommand {
         let kind = try LinkKind.parse(String(text[..<colon]))
         return CaseLink.with {
             $0.kind = kind
-            $0.caseIDText = String(text[text.index(after: colon)...])
+            $0.idText = String(text[text.index(after: colon)...])
         }
     }
 }

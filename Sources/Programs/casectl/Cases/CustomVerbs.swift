@@ -7,7 +7,7 @@ import Foundation
 // protocol messages. Only their help texts are generated. All other case subcommands are generated
 // entirely from cases.proto.
 
-struct CommentVerb: CaseVerb {
+struct ReplyVerb: CaseVerb {
     @Flag(help: "Leave the case open instead of setting it to pending.")
     var keepOpen = false
 
@@ -22,15 +22,15 @@ struct CommentVerb: CaseVerb {
     )
     var article: String?
 
-    @OptionGroup var attached: FileOptions
+    @OptionGroup var attached: AttachmentOptions
     var files: [String] { attached.paths }
-    @OptionGroup var copies: CopyOptions
+    @OptionGroup var copies: CcOptions
     @OptionGroup var target: VerbOptions
     @OptionGroup var text: TextOptions<OwnText>
 
     /// An article can stand in for the text, so `validate` checks for it.
     enum OwnText: TextCommand {
-        static let textHelp = CommentVerb.textHelp
+        static let textHelp = ReplyVerb.textHelp
         static let isTextRequired = false
     }
 
@@ -49,24 +49,24 @@ struct CommentVerb: CaseVerb {
 
     private func operation(_ text: String) -> CaseOperation {
         let reply: CaseOperation =
-            fromCustomer ? .comment(text, fromCustomer: true) : .comment(text, keepOpen: keepOpen)
+            fromCustomer ? .reply(text, fromCustomer: true) : .reply(text, keepOpen: keepOpen)
         return reply.inCopy(copies)
     }
 
     private func quoting(_ name: String, _ session: Session) async throws -> CaseOperation {
-        let article = try await session.client.knowledge.get(name)
-        guard article.isPublic else {
+        let article = try await session.client.articles.get(name)
+        guard article.public else {
             throw Failure(.badInput, "the article \(name) is internal: customers must not see it")
         }
         let quote = ArticleQuote(try await session.client.cluster.settings()).text(of: article)
         let own = try text.read()
         var use = ArticleUse()
-        use.article = ArticleReference(id: name, title: "", version: article.version)
+        use.article = ArticleReference(slug: name, title: "", version: article.version)
         return operation(own.isEmpty ? quote : "\(own)\n\n\(quote)").using(use)
     }
 }
 
-struct ScheduleReplyVerb: AsyncParsableCommand {
+struct SendLaterVerb: AsyncParsableCommand {
     @Option(
         help: .init(
             "The time to send it, at most 90 days from now. Write 'YYYY-MM-DD 08:00', or a duration such as 2h.",
@@ -81,8 +81,8 @@ struct ScheduleReplyVerb: AsyncParsableCommand {
     @Flag(help: "Leave the case open then, instead of setting it to pending.")
     var keepOpen = false
 
-    @OptionGroup var attached: FileOptions
-    @OptionGroup var copies: CopyOptions
+    @OptionGroup var attached: AttachmentOptions
+    @OptionGroup var copies: CcOptions
     @OptionGroup var target: VerbOptions
     @OptionGroup var text: TextOptions<Self>
 
@@ -97,7 +97,7 @@ struct ScheduleReplyVerb: AsyncParsableCommand {
             let time = Date(timeIntervalSince1970: Double(sendAtMs) / 1_000)
             return
                 try await CaseOperation
-                .scheduleReply(text.read(), at: time, resolves: resolve, keepOpen: keepOpen)
+                .sendLater(text.read(), at: time, resolves: resolve, keepOpen: keepOpen)
                 .inCopy(copies)
                 .attaching(session.upload(attached.paths, for: target.caseID, session.call))
         }
@@ -111,12 +111,12 @@ struct AssignToMeVerb: AsyncParsableCommand {
     func run() async throws {
         try await target.perform { session in
             let found = try await session.client.cases.get(session.caseID(target.caseID))
-            guard !found.owner.isEmpty,
-                found.owner != (try await session.client.directory.me().name)
+            guard !found.assignee.isEmpty,
+                found.assignee != (try await session.client.directory.me().name)
             else {
                 return .assignToMe
             }
-            return .takeOver(from: found.owner)
+            return .takeOver(from: found.assignee)
         }
     }
 }
@@ -273,7 +273,7 @@ struct RedactVerb: CaseVerb {
 }
 
 extension RedactionPreview {
-    fileprivate var summary: String { "Places: \(places). Originals to delete: \(originals)" }
+    fileprivate var summary: String { "Places: \(matches). Originals to delete: \(originals)" }
 }
 
 struct UpdateVerb: CaseVerb {
@@ -287,7 +287,7 @@ struct UpdateVerb: CaseVerb {
         help:
             "The requester's email address. A new address gets access to what is written from then on."
     )
-    var requesterAddress: String?
+    var requesterEmail: String?
 
     @Option(help: "The requester's telephone number.")
     var requesterPhone: String?
@@ -324,7 +324,7 @@ struct UpdateVerb: CaseVerb {
 
     func validate() throws {
         let texts = [
-            title, requesterName, requesterAddress, requesterPhone, externalID, queue, assignee,
+            title, requesterName, requesterEmail, requesterPhone, externalID, queue, assignee,
         ]
         let lists = field + addTag + removeTag
         guard texts.contains(where: { $0 != nil }) || priority != nil || !lists.isEmpty
@@ -335,7 +335,7 @@ struct UpdateVerb: CaseVerb {
         var update = UpdateAction()
         update.title = title
         update.requesterName = requesterName
-        update.requesterAddress = requesterAddress
+        update.requesterEmail = requesterEmail
         update.requesterPhone = requesterPhone
         update.priority = priority
         (update.addTags, update.removeTags) = (addTag, removeTag)
@@ -390,7 +390,7 @@ extension Session {
     }
 }
 
-extension SubmitSurveyVerb {
+extension RateVerb {
     func validate() throws {
         guard (1...5).contains(rating) else { throw ValidationError("--rating: 1 to 5") }
     }

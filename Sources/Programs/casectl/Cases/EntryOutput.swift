@@ -3,39 +3,39 @@ import Primitives
 
 // Output formats for history entries.
 
-extension CaseEntry {
+extension Entry {
 
     /// The name of the entry's action, or the entry's kind if it has no action.
     var title: String {
-        (action.isEmpty ? kind.label : action) + (staffOnly ? " (internal)" : "")
+        (action.isEmpty ? kind.label : action) + (self.internal ? " (internal)" : "")
     }
 
     /// The entry's message, formatted with its time and sender. Empty if the entry is neither a
     /// message nor an AI agent's hand-over.
     var conversation: String {
         if let names = triggerNames {
-            let line = "\n\(Times.text(atMs))  triggers: \(names.joined(separator: ", "))\n"
+            let line = "\n\(Times.text(createdAtMs))  triggers: \(names.joined(separator: ", "))\n"
             return printable(line, keepLines: true)
         }
-        guard [.created, .comment, .note, .draft, .interaction].contains(kind) || handOver != nil
+        guard [.created, .reply, .note, .draft, .interaction].contains(kind) || handOver != nil
         else { return "" }
         if let call {
             let words = [call.isOutbound ? "outgoing call:" : "call:", field, call.agent]
             let parts = words.filter { !$0.isEmpty } + attachments.map { "[\($0.fileName)]" }
             return printable(
-                "\(Times.text(atMs))  \(parts.joined(separator: " "))\n",
+                "\(Times.text(createdAtMs))  \(parts.joined(separator: " "))\n",
                 keepLines: true
             )
         }
         let sender = ([handOver != nil ? "escalation" : writer] + doubts).joined(separator: ", ")
         let relay = via.isEmpty ? "" : " via \(viaName)"
-        let mark = kind == .draft ? " (draft)" : staffOnly ? " (internal)" : ""
-        var text = "\n\(Times.text(atMs))  \(sender)\(relay)\(mark)\(fate)\n"
+        let mark = kind == .draft ? " (draft)" : self.internal ? " (internal)" : ""
+        var text = "\n\(Times.text(createdAtMs))  \(sender)\(relay)\(mark)\(fate)\n"
         for line in shownText.split(separator: "\n", omittingEmptySubsequences: false) {
             text += line.isEmpty ? "\n" : "    \(line)\n"
         }
         if let offered = articles?.offered, !offered.isEmpty {
-            text += "    [articles: \(offered.map(\.id).joined(separator: ", "))]\n"
+            text += "    [articles: \(offered.map(\.slug).joined(separator: ", "))]\n"
         }
         if !attachments.isEmpty {
             text += "    [\(attachments.map(\.fileName).joined(separator: ", "))]\n"
@@ -62,7 +62,7 @@ extension CaseEntry {
         case .sent: " (not seen yet)"
         case .seen: " (seen)"
         case .emailed: " (emailed)"
-        case .noAddress: " (not seen, no address)"
+        case .noEmail: " (not seen, no address)"
         }
     }
 

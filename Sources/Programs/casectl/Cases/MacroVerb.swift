@@ -9,7 +9,7 @@ struct MacroVerb: AsyncParsableCommand {
     var name: String
 
     func run() async throws {
-        try await Session.run(target.global, key: target.keyOption.key) { session in
+        try await Session.run(target.global, key: target.keyOption.idempotencyKey) { session in
             let id = try await session.caseID(target.caseID)
             do {
                 let receipt = try await session.client.cases.execute(
@@ -20,7 +20,7 @@ struct MacroVerb: AsyncParsableCommand {
                 )
                 try session.show(receipt)
             } catch let error as CaseClientError where error.field == "macro.name" {
-                let names = try await session.client.directory.replies().map(\.name)
+                let names = try await session.client.directory.savedReplies().map(\.name)
                 let meant = Spelling.question(Spelling.closest(to: name, in: names))
                 throw Failure(.notFound, "there is no saved reply named \(name)" + meant)
             }

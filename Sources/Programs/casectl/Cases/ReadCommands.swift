@@ -28,14 +28,14 @@ struct ShowCommand: SessionCommand {
         }
         try session.show(record.json.aged(age), session.text(record))
         if full {
-            let pages = HistoryPages(caseID: caseID, wholeTexts: true, staleness: staleness)
+            let pages = HistoryPages(caseID: caseID, includeQuoted: true, staleness: staleness)
             _ = try await pages.read(session) { entry, age in
                 try session.show(entry.json.aged(age), entry.conversation)
             }
         } else if session.format == .table, record.escalation?.cause != nil {
             // The agent who takes over from an AI agent needs its summary.
             var summary = ""
-            let pages = HistoryPages(caseID: caseID, wholeTexts: false, staleness: staleness)
+            let pages = HistoryPages(caseID: caseID, includeQuoted: false, staleness: staleness)
             _ = try await pages.read(session) { entry, _ in
                 if entry.handOver != nil { summary = entry.conversation }
             }
@@ -59,8 +59,8 @@ struct FilterOptions: ParsableArguments {
     @Option(help: "Only this team's cases.")
     var team: String = ""
 
-    @Option(help: "Only this owner's cases; me for yourself.")
-    var owner: String = ""
+    @Option(help: "Only this assignee's cases; me for yourself.")
+    var assignee: String = ""
 
     @Option(help: "Only this requester's cases.")
     var requester: String = ""
@@ -74,9 +74,9 @@ struct FilterOptions: ParsableArguments {
             $0.priorities = priority
             $0.queue = queue
             $0.team = team
-            $0.owner = owner
+            $0.assignee = assignee
             $0.requester = requester
-            $0.needsHelpFrom = alerted
+            $0.alerted = alerted
         }
     }
 }
@@ -87,14 +87,14 @@ struct ListCommand: SessionCommand {
         abstract: "List cases that you may see.",
         discussion: """
             Without --status, lists all cases except deleted ones, which supervisors find with \
-            --status deleted. Work lists (by queue, team or owner, or with --order work, queue or due) \
-            also omit archived cases. --find and --requester list closed cases last, with their closing \
+            --status deleted. Work lists (by queue, team or assignee, or with --order work, queue or due) \
+            also omit archived cases. --query and --requester list closed cases last, with their closing \
             date. JSON: one case per line.
 
             EXAMPLES
-              casectl case list --find "berg invoice"
-              casectl case list --find "070-123 45 67"
-              casectl case list --owner me --status open --status pending
+              casectl case list --query "berg invoice"
+              casectl case list --query "070-123 45 67"
+              casectl case list --assignee me --status open --status pending
               casectl case list --queue default --order queue --limit 20
               casectl case list --all -o json | jq -r .id
             """
@@ -103,7 +103,7 @@ struct ListCommand: SessionCommand {
     @OptionGroup var filter: FilterOptions
 
     @Option(help: "Only cases that this search finds, as in casectl search.")
-    var find: String = ""
+    var query: String = ""
 
     @Option(
         help: .init(
@@ -132,7 +132,7 @@ struct ListCommand: SessionCommand {
         help: """
             newest, oldest, updated (latest change first), work (as the desk: by whose turn it is, \
             urgent and overdue first), queue (next to be served first) or due (earliest SLA \
-            target first). Default: newest; --find and --requester list closed cases last.
+            target first). Default: newest; --query and --requester list closed cases last.
             """
     )
     var order: Order?
@@ -157,9 +157,9 @@ struct ListCommand: SessionCommand {
 
         var value: ListOrder {
             switch self {
-            case .newest: .createdDescending
-            case .oldest: .created
-            case .updated: .changedDescending
+            case .newest: .newest
+            case .oldest: .oldest
+            case .updated: .updated
             case .work: .work
             case .queue: .queue
             case .due: .due
@@ -171,14 +171,14 @@ struct ListCommand: SessionCommand {
         guard limit >= 1 else { throw ValidationError("--limit: at least 1") }
     }
 
-    var query: ListRequest {
+    var request: ListRequest {
         var query = filter.query
         query.tag = tag
         query.channel = channel
         query.inCall = inCall
         query.mentionsMe = mentions
         query.externalID = externalID
-        query.words = find
+        query.query = self.query
         query.pageSize = all ? 500 : UInt32(min(limit, 500))
         query.order = order?.value
         return query
@@ -188,13 +188,13 @@ struct ListCommand: SessionCommand {
         let time = order == .due ? "SLA TARGET" : "UPDATED"
         let ended = showsEnds ? ["CLOSED"] : []
         var table = Table(
-            ["ID", "NUMBER", "STATUS", "PRIORITY", "QUEUE", "OWNER", time] + ended
+            ["ID", "NUMBER", "STATUS", "PRIORITY", "QUEUE", "ASSIGNEE", time] + ended
                 + ["CUSTOMER", "TITLE"]
         )
         var oldest: Duration?
         var left = all ? Int.max : limit
-        var (reach, isIncomplete): (ListReach?, Bool) = (nil, false)
-        var query = query
+        var (reach, isIncomplete): (SearchProgress?, Bool) = (nil, false)
+        var query = request
         if let view { query.fill(from: try await session.view(named: view)) }
         repeat {
             let (page, age) = try await staleness.read { limit in
@@ -211,7 +211,7 @@ struct ListCommand: SessionCommand {
             // Stop if the page token did not advance, to avoid an endless loop.
             if page.nextPageToken == query.pageToken { break }
             query.pageToken = page.nextPageToken
-            reach = page.reach
+            reach = page.searchProgress
         } while left > 0 && !query.pageToken.isEmpty
         if session.format == .table { try Terminal.write(table.text) }
         if let reach, session.format == .table { Terminal.note("casectl: \(reach.text)") }
@@ -238,21 +238,21 @@ struct ListCommand: SessionCommand {
         let ended = showsEnds ? [Times.text(record.closedAtMs)] : []
         let names = [record.idText, record.number.description]
         let customer = record.marking(Self.customer(record.requester))
-        let state = [status, priority, record.queue, record.owner, time]
+        let state = [status, priority, record.queue, record.assignee, time]
         table.add(names + state + ended + [customer, record.title])
     }
 
     /// The customer's name, or else the best of what is known about them.
     private static func customer(_ who: Requester) -> String {
-        [who.name, who.address, who.phone].first { !$0.isEmpty } ?? who.principal.rawValue
+        [who.name, who.email, who.phone].first { !$0.isEmpty } ?? who.identity.rawValue
     }
 
     /// Whether the table has a column for the closing time. True for searches, because their
     /// results can include old cases.
-    private var showsEnds: Bool { !(find + filter.requester).isEmpty }
+    private var showsEnds: Bool { !(query + filter.requester).isEmpty }
 }
 
-extension ListReach {
+extension SearchProgress {
     /// A note telling the user that the list may be incomplete, and how to see the rest.
     fileprivate var text: String {
         let day = Times.text(sinceMs).prefix(10)
@@ -283,7 +283,7 @@ struct HistoryCommand: SessionCommand {
 
     func run(_ session: Session) async throws {
         var table = Table("NR", "VERSION", "AT", "ACTION", "AUTHOR", "WHAT")
-        let pages = HistoryPages(caseID: caseID, wholeTexts: full, staleness: staleness)
+        let pages = HistoryPages(caseID: caseID, includeQuoted: full, staleness: staleness)
         let oldest = try await pages.read(session, after: after) { entry, age in
             try show(entry, age, session, &table)
         }
@@ -292,7 +292,7 @@ struct HistoryCommand: SessionCommand {
     }
 
     private func show(
-        _ entry: CaseEntry,
+        _ entry: Entry,
         _ age: Duration?,
         _ session: Session,
         _ table: inout Table
@@ -303,7 +303,7 @@ struct HistoryCommand: SessionCommand {
         table.add(
             "\(entry.number)",
             "\(entry.version)",
-            Times.text(entry.atMs),
+            Times.text(entry.createdAtMs),
             entry.title,
             entry.authorText,
             entry.summary
@@ -317,7 +317,7 @@ struct HistoryPages {
     private static let rows: UInt32 = 500
 
     let caseID: String
-    let wholeTexts: Bool
+    let includeQuoted: Bool
     let staleness: StaleOptions
 
     /// Calls `show` for each history entry after `number`. With `--stale`, `show` also receives how
@@ -325,26 +325,26 @@ struct HistoryPages {
     func read(
         _ session: Session,
         after number: UInt64 = 0,
-        _ show: (CaseEntry, Duration?) throws -> Void
+        _ show: (Entry, Duration?) throws -> Void
     ) async throws -> Duration? {
         var oldest: Duration?
         var after = number
         let id = try await session.caseID(caseID)
         while true {
             let (page, age) = try await staleness.read { limit in
-                try await session.client.cases.historyStale(
+                try await session.client.cases.listEntriesStale(
                     id,
                     after: after,
                     pageSize: Self.rows,
-                    wholeTexts: wholeTexts,
+                    wholeTexts: includeQuoted,
                     ageMax: limit
                 )
             } _: {
-                try await session.client.cases.history(
+                try await session.client.cases.listEntries(
                     id,
                     after: after,
                     pageSize: Self.rows,
-                    wholeTexts: wholeTexts
+                    includeQuoted: includeQuoted
                 )
             }
             if let age { oldest = max(oldest ?? .zero, age) }
@@ -368,7 +368,7 @@ struct VerifyCommand: SessionCommand {
     @OptionGroup var global: GlobalOptions
 
     func run(_ session: Session) async throws {
-        let found = try await session.client.cases.verify(session.caseID(caseID))
+        let found = try await session.client.cases.verifyAuditLog(session.caseID(caseID))
         let head = Hex.encode(found.head)
         let verdict =
             found.valid ? "holds" : "is BROKEN at version \(found.brokenVersion)"
@@ -381,13 +381,13 @@ struct VerifyCommand: SessionCommand {
     }
 }
 
-struct RawCommand: SessionCommand {
+struct OriginalEmailCommand: SessionCommand {
     static let configuration = CommandConfiguration(
         commandName: "raw",
         abstract: "Write the raw message that came with an entry to standard output.",
         discussion: """
             EXAMPLES
-              casectl case raw ID 1 > first.eml
+              casectl case original-email ID 1 > first.eml
             """
     )
 
@@ -400,7 +400,10 @@ struct RawCommand: SessionCommand {
     @OptionGroup var global: GlobalOptions
 
     func run(_ session: Session) async throws {
-        let bytes = try await session.client.cases.raw(session.caseID(caseID), entry: number)
+        let bytes = try await session.client.cases.originalEmail(
+            session.caseID(caseID),
+            entry: number
+        )
         try Terminal.write(bytes)
     }
 }

@@ -30,7 +30,7 @@ struct SearchCommand: SessionCommand {
     private static let pageMax = 100
 
     @Argument(help: "Words, \"quoted phrases\" and filters. Any text is valid.")
-    var words: [String]
+    var query: [String]
 
     @Option(help: "At most this many.")
     var limit: Int = 20
@@ -49,7 +49,7 @@ struct SearchCommand: SessionCommand {
         var (token, warnings) = ("", [String]())
         repeat {
             let page = try await session.client.cases.search(
-                words.joined(separator: " "),
+                query.joined(separator: " "),
                 pageSize: UInt32(min(left, Self.pageMax)),
                 pageToken: token
             )
@@ -69,7 +69,7 @@ struct SearchCommand: SessionCommand {
         func marked(_ runs: [TextRun]) -> String {
             runs.map { $0.isMatch ? "[\($0.text)]" : $0.text }.joined()
         }
-        let record = hit.record
+        let record = hit.case
         let head = [
             record.idText, record.number.description,
             String(Times.text(record.createdAtMs).prefix(10)),
@@ -88,7 +88,7 @@ struct SearchCommand: SessionCommand {
 
 extension SearchHit {
     /// The case's keys come first, so that a hit can be piped to wherever a case can.
-    fileprivate var flattened: JSONValue { record.json + ["passages": passages] }
+    fileprivate var flattened: JSONValue { self.case.json + ["passages": passages] }
 }
 
 extension SearchResponse {

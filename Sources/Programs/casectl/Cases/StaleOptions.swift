@@ -38,7 +38,7 @@ struct StaleOptions: ParsableArguments {
     /// Performs a stale read if `--stale` is set. Otherwise performs a linearizable read and
     /// returns a nil `age`.
     func read<Value>(
-        stale older: (Duration?) async throws -> Aged<Value>,
+        stale older: (Duration?) async throws -> StaleResult<Value>,
         _ linearizable: () async throws -> Value
     ) async throws -> (value: Value, age: Duration?) {
         guard stale else { return (try await linearizable(), nil) }

@@ -156,7 +156,7 @@ struct BackupCommand: AsyncParsableCommand {
                     $0.drillRunning ? $0.drillText : nil
                 }
                 try session.show(status.json, status.text)
-                guard status.drill.problem.isEmpty, status.verifiedAtMs > 0 else {
+                guard status.drill.error.isEmpty, status.verifiedAtMs > 0 else {
                     throw Failure(
                         .badInput,
                         status.drill.foundDamage
@@ -215,9 +215,9 @@ extension BackupStatus {
         if drillRequestedAtMs > drill.startedAt.rawValue { return "waiting for the coordinator" }
         if drillRunning { return "\(drill.shards) of \(groups - 1) shards are verified" }
         if drill.finishedAt == .zero { return "none yet: run casectl backup verify" }
-        return drill.problem.isEmpty
+        return drill.error.isEmpty
             ? "passed at \(Times.text(drill.finishedAt.rawValue)): \(drill.cases) cases restored, every audit chain intact"
-            : "FAILED at \(Times.text(drill.finishedAt.rawValue)): \(drill.problem)"
+            : "FAILED at \(Times.text(drill.finishedAt.rawValue)): \(drill.error)"
     }
 
     fileprivate var text: String {
@@ -241,13 +241,15 @@ extension BackupStatus {
         if damagedBeforeMs > 0 {
             lines.add("DAMAGED", "some times before \(Times.utc(damagedBeforeMs))")
         }
-        for file in lostFiles { lines.add("NOT SAVED", file) }
+        for file in lostAttachments { lines.add("NOT SAVED", file) }
         lines.add("drill", drillText)
         if !drill.completed.isEmpty { lines.add("added by it", drill.completed) }
         if verifiedAtMs != drill.finishedAt.rawValue {
             lines.add("last passed", Times.text(verifiedAtMs))
         }
-        for problem in problems { lines.add("PROBLEM", "node \(problem.node): \(problem.reason)") }
+        for problem in problems {
+            lines.add("PROBLEM", "node \(problem.nodeID): \(problem.reason)")
+        }
         return lines.text
     }
 }

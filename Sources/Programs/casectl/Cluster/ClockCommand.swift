@@ -13,10 +13,10 @@ struct ClockCommand: AsyncParsableCommand {
             from its previous value until an admin accepts the jump or the clock is corrected. \
             People can keep working meanwhile. `casectl cluster status` shows such a jump.
             """,
-        subcommands: [Accept.self, Refuse.self]
+        subcommands: [Confirm.self, Refuse.self]
     )
 
-    struct Accept: AsyncParsableCommand {
+    struct Confirm: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "accept",
             abstract: "Accept the jump: cluster time follows the machine's clock.",
@@ -27,7 +27,7 @@ struct ClockCommand: AsyncParsableCommand {
 
                 EXAMPLES
                   casectl cluster status
-                  casectl clock accept
+                  casectl clock confirm
                 """
         )
 
@@ -54,13 +54,13 @@ struct ClockCommand: AsyncParsableCommand {
     private static func judge(isRight: Bool, _ global: GlobalOptions) async throws {
         try await Session.run(global) { session in
             let status = try await session.client.cluster.status()
-            guard let step = status.clockStep else {
+            guard let step = status.clockJump else {
                 throw Failure(
                     .refused,
                     "node \(status.nodeID) has no clock jump to accept or refuse"
                 )
             }
-            let time = try await session.client.cluster.judgeClock(
+            let time = try await session.client.cluster.confirmClock(
                 isRight: isRight,
                 aheadMs: step.aheadMs
             ).milliseconds
@@ -84,6 +84,6 @@ extension ClockJump {
             "\(Times.text(timeMs)); the machine's clock is \(ahead) ahead (\(shown)) and not followed. "
             + (refused
                 ? "Set it right"
-                : "Is it right? casectl clock accept, or casectl clock refuse")
+                : "Is it right? casectl clock confirm, or casectl clock refuse")
     }
 }

@@ -9,7 +9,7 @@ struct ClusterCommand: AsyncParsableCommand {
         commandName: "cluster",
         abstract: "The state of the cluster.",
         subcommands: [
-            Status.self, TopCommand.self, Nights.self, Verify.self, UpgradeCommand.self,
+            Status.self, TopCommand.self, ArchiveRuns.self, Verify.self, UpgradeCommand.self,
             OpenCommand.self,
         ]
     )
@@ -113,7 +113,7 @@ struct ClusterCommand: AsyncParsableCommand {
         }
     }
 
-    struct Nights: SessionCommand {
+    struct ArchiveRuns: SessionCommand {
         static let configuration = CommandConfiguration(
             commandName: "nights",
             abstract: "Show nightly archive runs, the latest first."
@@ -145,7 +145,7 @@ extension StatusResponse {
         lines.add("directory", "version \(directoryVersion)")
         lines.add("log", "\(logBytes) bytes")
         lines.add("RESTORED", restoreStage.advice)
-        if let clockStep { lines.add("TIME", clockStep.text) }
+        if let clockJump { lines.add("TIME", clockJump.text) }
         for problem in problems {
             lines.add("PROBLEM", "\(problem.summary): \(problem.reason)")
         }

@@ -51,7 +51,7 @@ struct OpenCommand: AsyncParsableCommand {
             try session.show(
                 [
                     "stage": now.stage.name, "restored_to": Times.json(before.restoredToMs),
-                    "waiting_mails": before.waitingMails, "new_mails": before.newMails,
+                    "waiting_emails": before.waitingEmails, "new_emails": before.newEmails,
                     "held_timers": before.heldTimers, "mailboxes_to_read": now.mailboxes,
                 ],
                 "the cluster is \(now.stage.name)\n"
@@ -65,25 +65,25 @@ struct OpenCommand: AsyncParsableCommand {
         let waiting =
             sendWaiting
             ? "They leave, under their old Message-IDs."
-            : "They do NOT leave, and their cases go back to their owners. --send-waiting sends them."
+            : "They do NOT leave, and their cases go back to their assignees. --send-waiting sends them."
         try Terminal.write(
             printable(
                 """
                 Changes since \(Times.text(held.restoredToMs)) may be missing. Opening does this, in order:
                   1. Mailboxes to read again, without acknowledgements: \(mailboxes).
                   2. Timers run. Overdue closings, reminders and erasures, which wait one more day: \(held.heldTimers).
-                  3. Emails written since the restore, which leave: \(held.newMails).
-                     Emails that were waiting before, and may have arrived: \(held.waitingMails).\(held.waitingMails > 0 ? "\n     \(waiting)" : "")
+                  3. Emails written since the restore, which leave: \(held.newEmails).
+                     Emails that were waiting before, and may have arrived: \(held.waitingEmails).\(held.waitingEmails > 0 ? "\n     \(waiting)" : "")
                   4. Webhooks that are not paused send their events: see casectl webhook list.
 
                 """,
                 keepLines: true
             )
         )
-        let mails = try await session.client.cases.mails(pageSize: Self.mailsShownMax)
+        let mails = try await session.client.cases.listOutbox(pageSize: Self.mailsShownMax)
         guard mails.count > 0 else { return }
-        try session.show(mails.mails, columns: ["case_id", "entry", "since", "tries", "problem"])
-        if mails.count > mails.mails.count {
+        try session.show(mails.emails, columns: ["case_id", "entry", "since", "tries", "problem"])
+        if mails.count > mails.emails.count {
             try Terminal.write("casectl email list shows more\n")
         }
     }

@@ -10,7 +10,7 @@ struct SettingsCommand: AsyncParsableCommand {
             EXAMPLES
               casectl settings list
               casectl settings set reopen-window 7d
-              casectl settings set sla "first_response 4h, resolution 40h"
+              casectl settings set sla-targets "first_response 4h, resolution 40h"
             """,
         subcommands: [List.self, Set.self]
     )
@@ -55,7 +55,7 @@ struct SettingsCommand: AsyncParsableCommand {
                     "After seven nightly runs, every case closed more than \(value) ago will be erased for good."
                 )
             }
-            try await Session.run(global, key: keyOption.key) { session in
+            try await Session.run(global, key: keyOption.idempotencyKey) { session in
                 let setting = try await session.client.cluster.setSetting(
                     name,
                     to: value,

@@ -38,13 +38,13 @@ extension CustomerCommand {
         }
 
         func write(_ session: Session) async throws -> CustomerReceipt {
-            var request = ChangeCustomerRequest()
+            var request = UpdateCustomerRequest()
             (request.customer, request.expectedVersion) = (target.customer, expectVersion)
             (request.name, request.company, request.language) = (name, company, speaks)
             (request.addIdentities, request.removeIdentities) = (add, remove)
             (request.addNote, request.removeNote) = (try Texts.read(note), removeNote ?? 0)
             request.externalID = externalID
-            return try await session.client.customers.change(request, options: session.call)
+            return try await session.client.customers.update(request, options: session.call)
         }
     }
 
@@ -98,7 +98,7 @@ protocol ProfileWrite: AsyncParsableCommand {
 
 extension ProfileWrite {
     func run() async throws {
-        try await Session.run(global, key: keyOption.key) { session in
+        try await Session.run(global, key: keyOption.idempotencyKey) { session in
             let receipt = try await write(session)
             try session.show(receipt.json, "\(receipt.id)  version \(receipt.version)\n")
         }

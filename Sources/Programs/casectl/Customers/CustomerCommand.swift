@@ -15,13 +15,13 @@ struct CustomerCommand: AsyncParsableCommand {
               casectl customer set ann@example.com --name "Ann Berg" --add +46701740612
               casectl customer show +46701740612
               casectl customer list --limit 200
-              casectl customer find berg
+              casectl customer search berg
               casectl customer merge ann@example.com --with bakery@example.com
               casectl customer export ann@example.com > ann.json
               casectl customer erase ann@example.com
             """,
         subcommands: [
-            Show.self, List.self, Find.self, Change.self, Merge.self, UndoMerge.self, Export.self,
+            Show.self, List.self, Search.self, Change.self, Merge.self, UndoMerge.self, Export.self,
             Erase.self,
         ]
     )
@@ -109,17 +109,17 @@ struct CustomerCommand: AsyncParsableCommand {
         }
     }
 
-    struct Find: SessionCommand {
+    struct Search: SessionCommand {
         static let configuration = CommandConfiguration(
             abstract: "Find customers by name, company, address or number."
         )
 
-        @Argument(help: "Words, or their beginnings.") var words: [String]
+        @Argument(help: "Words, or their beginnings.") var query: [String]
         @Option(help: "At most this many, up to 200.") var limit: UInt32 = 10
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            let found = try await session.client.customers.matches(words.joined(separator: " "))
+            let found = try await session.client.customers.matches(query.joined(separator: " "))
                 .collect(limit: Int(limit))
             try session.show(found, columns: ["id", "name", "company", "addresses", "phones"])
         }
@@ -130,7 +130,7 @@ struct CustomerCommand: AsyncParsableCommand {
             abstract: "As a supervisor, write all of a customer's data to standard output.",
             discussion: """
                 Writes one JSON document, regardless of --output: the profile, and each case with \
-                its history and attachments. It includes internal notes, marked staff_only. Read it \
+                its history and attachments. It includes internal notes, marked internal. Read it \
                 before you pass it on.
                 """
         )
@@ -193,18 +193,24 @@ extension Customer {
         lines.add("language", language)
         for identity in identities { lines.add("identity", identity) }
         for note in notes {
-            lines.add("note \(note.number)", "\(note.text) (\(note.by), \(Times.text(note.atMs)))")
+            lines.add(
+                "note \(note.number)",
+                "\(note.text) (\(note.author), \(Times.text(note.createdAtMs)))"
+            )
         }
         for merge in merges {
             let who = ([merge.name] + merge.identities).filter { !$0.isEmpty }.joined(
                 separator: ", "
             )
-            lines.add("merge \(merge.number)", "\(who) (\(merge.by), \(Times.text(merge.atMs)))")
+            lines.add(
+                "merge \(merge.number)",
+                "\(who) (\(merge.author), \(Times.text(merge.createdAtMs)))"
+            )
         }
         for line in history {
             let values = [line.from, line.to].map { $0.isEmpty ? "-" : $0 }.joined(separator: " → ")
             let change = line.field == "profile" ? "created" : "\(line.field) \(values)"
-            lines.add("history", "\(change) (\(line.by), \(Times.text(line.atMs)))")
+            lines.add("history", "\(change) (\(line.author), \(Times.text(line.createdAtMs)))")
         }
         return lines.text
     }

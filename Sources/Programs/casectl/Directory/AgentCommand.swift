@@ -8,7 +8,7 @@ struct AgentCommand: AsyncParsableCommand {
         abstract: "Agents, supervisors and other staff in the directory.",
         discussion: """
             EXAMPLES
-              casectl agent add anna --maximum 5 --display-name "Anna Berg"
+              casectl agent add anna --case-limit 5 --display-name "Anna Berg"
               casectl agent set anna --email anna@example.com --admin
               casectl agent invite anna
               casectl agent add triage-bot --role ai-agent --queue default
@@ -19,7 +19,7 @@ struct AgentCommand: AsyncParsableCommand {
             """,
         subcommands: AgentOptions.commands + [
             InviteCommand.self, PresenceCommand.self, NotificationsCommand.self,
-            PreferencesCommand.self, Relieve.self, RestoreEntry<Principal>.self,
+            PreferencesCommand.self, Relieve.self, RestoreEntry<User>.self,
         ]
     )
 
@@ -104,7 +104,7 @@ private struct AgentOptions: EntryOptions {
     var queue: [String] = []
 
     @Option(help: "The most cases that they work on at a time. 0 means the default, 20.")
-    var maximum: UInt32?
+    var caseLimit: UInt32?
 
     @Option(help: "A skill that queues can require. Repeatable.")
     var skill: [String] = []
@@ -133,12 +133,12 @@ private struct AgentOptions: EntryOptions {
         }
     }
 
-    func apply(to entry: inout Principal) {
+    func apply(to entry: inout User) {
         if let role { entry.role = role }
         if entry.role != .agent, entry.role != .supervisor { entry.emailNotifications = false }
         if !team.isEmpty { entry.teams = team.given }
         if !queue.isEmpty { entry.queues = queue.given }
-        if let maximum { entry.maximum = maximum }
+        if let caseLimit { entry.caseLimit = caseLimit }
         if !skill.isEmpty { entry.skills = skill.given }
         if let displayName { entry.displayName = displayName }
         if let email { entry.email = email }
@@ -146,23 +146,23 @@ private struct AgentOptions: EntryOptions {
         if let admin { entry.admin = admin }
     }
 
-    func complete(_ entry: inout Principal, _ client: CaseClient) async throws {
+    func complete(_ entry: inout User, _ client: CaseClient) async throws {
         guard team.isEmpty, entry.role == .agent || entry.role == .supervisor,
             let sole = try await Team.sole(on: client)
         else { return }
         entry.teams = [sole]
     }
 
-    static func new(_ name: String) -> Principal { .with { ($0.name, $0.role) = (name, .agent) } }
+    static func new(_ name: String) -> User { .with { ($0.name, $0.role) = (name, .agent) } }
 
-    static func find(_ name: String, _ client: CaseClient) async throws -> Principal? {
-        try await Principal.named(name, on: client).flatMap {
+    static func find(_ name: String, _ client: CaseClient) async throws -> User? {
+        try await User.named(name, on: client).flatMap {
             $0.role == .requester ? nil : $0
         }
     }
 
     static func list(_ session: Session) async throws {
-        let staff = try await session.client.directory.principals().filter { $0.role != .requester }
+        let staff = try await session.client.directory.users().filter { $0.role != .requester }
         var table = Table(
             "NAME",
             "ROLE",

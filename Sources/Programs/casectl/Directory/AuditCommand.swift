@@ -39,8 +39,8 @@ struct AuditCommand: AsyncParsableCommand {
             for change in changes {
                 table.add(
                     "\(change.number)",
-                    Times.text(change.atMs),
-                    "\(change.by) (\(change.role.label))",
+                    Times.text(change.createdAtMs),
+                    "\(change.author) (\(change.role.label))",
                     change.origin,
                     change.title,
                     change.summary
@@ -63,7 +63,7 @@ struct AuditCommand: AsyncParsableCommand {
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            let found = try await session.client.directory.verifyChanges()
+            let found = try await session.client.directory.verifyAuditLog()
             let head = Hex.encode(found.head)
             let isValid = found.valid
             let verdict = isValid ? "holds" : "is BROKEN at change \(found.broken)"
@@ -76,7 +76,7 @@ struct AuditCommand: AsyncParsableCommand {
     }
 }
 
-extension DirectoryChange {
+extension AuditEvent {
     fileprivate var title: String {
         let isCustomers = name.isEmpty && subject != "settings"
         let what = isCustomers ? "a customer's \(subject)" : "\(subject) \(name)"

@@ -50,7 +50,7 @@ struct BrandCommand: AsyncParsableCommand {
         @OptionGroup var global: GlobalOptions
 
         private var settings: [NamedValue] {
-            let given = [("centre-name", name), ("brand-color", color), ("website", website)]
+            let given = [("company-name", name), ("brand-color", color), ("website", website)]
             return given.compactMap { setting, value in value.map { NamedValue(setting, $0) } }
         }
 

@@ -14,7 +14,7 @@ struct NameOptions: ParsableArguments {
         _ done: String,
         _ body: (Session, String) async throws -> UInt64
     ) async throws {
-        try await Session.run(global, key: keyOption.key) { session in
+        try await Session.run(global, key: keyOption.idempotencyKey) { session in
             let version = try await body(session, name)
             try session.show(directoryVersion: version, "\(name) \(done)")
         }
@@ -89,7 +89,7 @@ extension Session {
     /// An entry's fields. People get a queue's SLA in the words of `--sla-target`.
     private func printed(_ entry: some JSONConvertible) -> JSONValue {
         guard format == .table, let queue = entry as? Queue else { return entry.json }
-        let sla = JSONValue.Member(QueueRule.sla.field, .string(queue[.sla]))
+        let sla = JSONValue.Member(QueueRule.slaTargets.field, .string(queue[.slaTargets]))
         let members = queue.json.members.filter { $0.name != "no_sla" }
         return .object(members.map { $0.name == sla.name ? sla : $0 })
     }

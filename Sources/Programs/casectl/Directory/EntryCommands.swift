@@ -47,7 +47,7 @@ private struct AddEntry<Options: EntryOptions>: AsyncParsableCommand {
 
     func run() async throws {
         try await target.change(
-            Options.Entry.self == Principal.self ? "is in the directory" : "is \(Options.noun)"
+            Options.Entry.self == User.self ? "is in the directory" : "is \(Options.noun)"
         ) { session, name in
             var entry = Options.new(name)
             options.apply(to: &entry)

@@ -31,7 +31,7 @@ struct InviteCommand: SessionCommand {
         var lines = ["invited \(name) by email"]
         if !invitation.emailed {
             let link = invitation.link
-            lines = invitation.obstacle.map { ["no email was sent: \(reason($0))"] } ?? []
+            lines = invitation.notSentReason.map { ["no email was sent: \(reason($0))"] } ?? []
             lines.append("give this link to \(name); it works once, for 7 days:")
             lines.append(link.isEmpty ? "DESK-ADDRESS/signin#\(invitation.secret)" : link)
         }
@@ -41,11 +41,11 @@ struct InviteCommand: SessionCommand {
         )
     }
 
-    private func reason(_ obstacle: EmailObstacle) -> String {
+    private func reason(_ obstacle: NotSentReason) -> String {
         switch obstacle {
-        case .noAddress: "\(name) has no address (casectl agent set \(name) --email ADDRESS)"
+        case .noEmail: "\(name) has no address (casectl agent set \(name) --email ADDRESS)"
         case .noMailbox: "no mailbox is connected (casectl mailbox --help)"
-        case .noDeskAddress: "the setting desk-address is empty"
+        case .noPublicURL: "the setting public-url is empty"
         case .sendingFailed: "the mail server did not accept it"
         }
     }

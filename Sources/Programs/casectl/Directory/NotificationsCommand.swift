@@ -30,7 +30,7 @@ struct NotificationsCommand: AsyncParsableCommand {
     @OptionGroup var global: GlobalOptions
 
     func run() async throws {
-        try await Session.run(global, key: keyOption.key) { session in
+        try await Session.run(global, key: keyOption.idempotencyKey) { session in
             let version = try await session.client.directory.setPreferences(
                 .with { ($0.name, $0.emailNotifications) = (name ?? "", state == .on) },
                 options: session.call

@@ -39,7 +39,7 @@ struct PreferencesCommand: AsyncParsableCommand {
             ($0.displayName, $0.signature, $0.language) = (displayName, signature, deskLanguage)
             $0.name = name ?? ""
         }
-        try await Session.run(global, key: keyOption.key) { session in
+        try await Session.run(global, key: keyOption.idempotencyKey) { session in
             let directory = session.client.directory
             let version = try await directory.setPreferences(request, options: session.call)
             try session.show(directoryVersion: version, "the preferences are saved")

@@ -31,7 +31,7 @@ struct PresenceCommand: AsyncParsableCommand {
     @OptionGroup var global: GlobalOptions
 
     func run() async throws {
-        try await Session.run(global, key: keyOption.key) { session in
+        try await Session.run(global, key: keyOption.idempotencyKey) { session in
             let version = try await session.client.directory.setPresence(
                 presence,
                 of: name ?? "",

@@ -12,8 +12,8 @@ struct QueueCommand: AsyncParsableCommand {
             EXAMPLES
               casectl queue add billing --address billing@example.com
               casectl queue set billing --sla-target "first_response 4h"
-              casectl queue set billing --hours "mon-fri 08:00-17:00" --holiday 2026-12-25
-              casectl queue set billing --sla-target none --as-company hours
+              casectl queue set billing --business-hours "mon-fri 08:00-17:00" --holiday 2026-12-25
+              casectl queue set billing --sla-target none --as-company business-hours
             """,
         subcommands: QueueOptions.commands + [
             RestoreEntry<Queue>.self
@@ -49,7 +49,7 @@ private struct QueueOptions: EntryOptions {
     var keepOpen: Bool?
 
     @Flag(inversion: .prefixedNo, help: "Acknowledge each email that opens a case.")
-    var acknowledge: Bool?
+    var sendAcknowledgement: Bool?
 
     @Option(help: "The acknowledgement's text, with the placeholders of a saved reply.")
     var acknowledgementText: String?
@@ -64,7 +64,7 @@ private struct QueueOptions: EntryOptions {
     var chatsOnly: Bool?
 
     @Option(help: "How long a chat rings at one agent, as 30s. Default: 1m.")
-    var offerTime: String?
+    var acceptTimeout: String?
 
     @Flag(
         inversion: .prefixedNo,
@@ -79,7 +79,7 @@ private struct QueueOptions: EntryOptions {
         inversion: .prefixedNo,
         help: """
             Leave new cases to the queue's AI agents for the offer time. Needs \
-            --ai-sends-unseen.
+            --ai-auto-reply.
             """
     )
     var aiFirst: Bool?
@@ -91,7 +91,7 @@ private struct QueueOptions: EntryOptions {
             invents or is talked into. By default they write drafts, which people send.
             """
     )
-    var aiSendsUnseen: Bool?
+    var aiAutoReply: Bool?
 
     @Option(
         help: """
@@ -106,34 +106,34 @@ private struct QueueOptions: EntryOptions {
             Opening hours, as "mon-fri 08:00-12:00 13:00-17:00, sat 10:00-14:00", or always.
             """
     )
-    var hours: String?
+    var businessHours: String?
 
     @Option(help: "A day on which the queue is closed, as 2026-12-25. Repeatable. Or none.")
     var holiday: [String] = []
 
     @Option(help: "The time zone of hours and holidays, as Europe/Stockholm.")
-    var zone: String?
+    var timeZone: String?
 
     @Flag(
         name: .customLong("alert"),
         inversion: .prefixedNo,
         help: """
-            Alert supervisors when a reply or a resolution is overdue; the owner keeps the case. \
+            Alert supervisors when a reply or a resolution is overdue; the assignee keeps the case. \
             Urgent cases always alert them immediately.
             """
     )
-    var callForHelp: Bool?
+    var alertWhenOverdue: Bool?
 
     @Option(help: "A supervisor to alert. Repeatable. Default: all of the team's.")
     var supervisor: [String] = []
 
     @Option(
         help: """
-            How long an absent owner keeps a case whose customer is waiting, in opening hours, \
+            How long an absent assignee keeps a case whose customer is waiting, in opening hours, \
             as 30m. Then the case returns to the front of the queue.
             """
     )
-    var absentTime: String?
+    var unassignAfter: String?
 
     @Option(help: "When to remind a silent customer, once: working days, as 3d, or never.")
     var remindAfter: String?
@@ -143,11 +143,11 @@ private struct QueueOptions: EntryOptions {
 
     @Option(
         help: """
-            When an unanswered question, or a case parked without a time, returns to its owner, \
+            When an unanswered question, or a case parked without a time, returns to its assignee, \
             in working days.
             """
     )
-    var silenceAfter: String?
+    var noReplyTimeout: String?
 
     @Option(help: "A rule in which the queue follows the company again. Repeatable.")
     var asCompany: [Rule] = []
@@ -171,25 +171,25 @@ private struct QueueOptions: EntryOptions {
         if let team { entry.team = team }
         if !address.isEmpty { entry.addresses = address.given }
         if let keepOpen { entry.keepOpen = keepOpen }
-        if let acknowledge { entry.acknowledges = acknowledge }
+        if let sendAcknowledgement { entry.sendAcknowledgement = sendAcknowledgement }
         if let acknowledgementText { entry.acknowledgement = acknowledgementText }
         if let signature { entry.signature = signature }
         if !skill.isEmpty { entry.skills = skill.given }
         if let chatsOnly { entry.chatsOnly = chatsOnly }
-        if let offerTime { entry.offerTime = offerTime }
+        if let acceptTimeout { entry.acceptTimeout = acceptTimeout }
         if let aiAgent { entry.aiAgent = aiAgent }
         if let aiFirst { entry.aiFirst = aiFirst }
-        if let aiSendsUnseen { entry.aiSendsUnseen = aiSendsUnseen }
-        if !slaTarget.isEmpty { entry[.sla] = slaTarget.given.joined(separator: ", ") }
-        if let hours { entry.hours = hours }
+        if let aiAutoReply { entry.aiAutoReply = aiAutoReply }
+        if !slaTarget.isEmpty { entry[.slaTargets] = slaTarget.given.joined(separator: ", ") }
+        if let businessHours { entry.businessHours = businessHours }
         if !holiday.isEmpty { entry.holidays = holiday.given }
-        if let zone { entry.zone = zone }
-        if let callForHelp { entry.callsForHelp = callForHelp }
-        if !supervisor.isEmpty { entry.helpers = supervisor.given }
-        if let absentTime { entry.absentTime = absentTime }
+        if let timeZone { entry.timeZone = timeZone }
+        if let alertWhenOverdue { entry.alertWhenOverdue = alertWhenOverdue }
+        if !supervisor.isEmpty { entry.supervisors = supervisor.given }
+        if let unassignAfter { entry.unassignAfter = unassignAfter }
         if let remindAfter { entry.remindAfter = remindAfter }
         if let reminder { entry.reminder = reminder }
-        if let silenceAfter { entry.silenceAfter = silenceAfter }
+        if let noReplyTimeout { entry.noReplyTimeout = noReplyTimeout }
         if let displayName { entry.displayName = displayName }
     }
 
@@ -226,7 +226,7 @@ extension Team {
     static func sole(on client: CaseClient) async throws -> String? {
         let setting = try await client.cluster.settings().first { $0.name == "default-queue" }
         let inUse = try await client.directory.queues().filter {
-            $0.name != setting?.defaultValue || $0.name == setting?.value || !$0.addresses.isEmpty
+            $0.name != setting?.default || $0.name == setting?.value || !$0.addresses.isEmpty
         }
         let teams = Set(inUse.map(\.team))
         return teams.count == 1 ? teams.first : nil

@@ -10,7 +10,7 @@ struct RequesterCommand: AsyncParsableCommand {
             Email from a verified address, and a call from a verified number, count as the customer's own.
 
             EXAMPLES
-              casectl requester add eva --address eva@example.com --phone +46701234567
+              casectl requester add eva --email eva@example.com --phone +46701234567
               casectl token issue eva --lifetime 30d
             """,
         subcommands: RequesterOptions.commands
@@ -23,7 +23,7 @@ private struct RequesterOptions: EntryOptions {
     static let removal = "Remove a requester: their tokens are revoked, their cases stay."
 
     @Option(help: "A verified email address. Repeatable.")
-    var address: [String] = []
+    var email: [String] = []
 
     @Option(help: "A verified number, as +46701234567. Repeatable.")
     var phone: [String] = []
@@ -31,24 +31,24 @@ private struct RequesterOptions: EntryOptions {
     @Option(help: "The name that people see.")
     var displayName: String?
 
-    func apply(to entry: inout Principal) {
-        if !address.isEmpty { entry.addresses = address.given }
+    func apply(to entry: inout User) {
+        if !email.isEmpty { entry.emails = email.given }
         if !phone.isEmpty { entry.phones = phone.given }
         if let displayName { entry.displayName = displayName }
     }
 
-    static func new(_ name: String) -> Principal {
+    static func new(_ name: String) -> User {
         .with { ($0.name, $0.role) = (name, .requester) }
     }
 
-    static func find(_ name: String, _ client: CaseClient) async throws -> Principal? {
-        try await Principal.named(name, on: client).flatMap {
+    static func find(_ name: String, _ client: CaseClient) async throws -> User? {
+        try await User.named(name, on: client).flatMap {
             $0.role == .requester ? $0 : nil
         }
     }
 
     static func list(_ session: Session) async throws {
-        let people = try await session.client.directory.principals().filter {
+        let people = try await session.client.directory.users().filter {
             $0.role == .requester
         }
         try session.show(people, columns: ["name", "addresses", "phones", "display_name"])

@@ -90,7 +90,7 @@ struct SavedReplyCommand: AsyncParsableCommand {
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            let replies = try await session.client.directory.replies()
+            let replies = try await session.client.directory.savedReplies()
             var table = Table("NAME", "STEPS", "TEXT")
             for reply in replies {
                 table.add(

@@ -7,7 +7,7 @@ struct SenderCommand: AsyncParsableCommand {
         commandName: "sender",
         abstract: "Blocked senders: their new cases begin in the trash.",
         discussion: """
-            A reply to one of your emails always arrives. `casectl case spam` blocks a case's sender, \
+            A reply to one of your emails always arrives. `casectl case mark-spam` blocks a case's sender, \
             and `casectl case restore` unblocks them.
 
             EXAMPLES

@@ -11,7 +11,7 @@ struct TokenCommand: AsyncParsableCommand {
               casectl token issue anna --to anna.token
               casectl token issue eva --lifetime 30d -o json
               casectl agent add crm --role integration && casectl token issue crm
-              casectl token issue eva --once      # one sign-in at the desk
+              casectl token issue eva --single-use      # one sign-in at the desk
 
             A browser that signs in gets a session, which "token list" shows as well. It ends \
             after 30 days, at "Sign out", or when you revoke the session or the token that started \
@@ -28,8 +28,8 @@ struct TokenCommand: AsyncParsableCommand {
                 "Create a token. Its secret is shown only once; the cluster keeps only a hash."
         )
 
-        @Argument(help: "The token's owner: a name in the directory.")
-        var principal: String
+        @Argument(help: "The token's assignee: a name in the directory.")
+        var user: String
 
         @Option(help: "A name that tells people the token's use, such as CRM.")
         var name: String?
@@ -43,7 +43,7 @@ struct TokenCommand: AsyncParsableCommand {
         var lifetime: String?
 
         @Flag(help: "Create a token that is valid only for one sign-in at the desk.")
-        var once = false
+        var singleUse = false
 
         @Option(
             help: "Write the secret to a new file that only you can read, instead of showing it."
@@ -54,13 +54,13 @@ struct TokenCommand: AsyncParsableCommand {
         @OptionGroup var global: GlobalOptions
 
         func run() async throws {
-            try await Session.run(global, key: keyOption.key) { session in
+            try await Session.run(global, key: keyOption.idempotencyKey) { session in
                 try Files.requireNew(to)
                 let token = try await session.client.directory.issueToken(
-                    for: principal,
+                    for: user,
                     name: name ?? "",
                     lifetime: lifetime ?? "",
-                    signsInOnce: once,
+                    signsInOnce: singleUse,
                     options: session.call
                 )
                 guard !token.secret.isEmpty else {
@@ -72,7 +72,7 @@ struct TokenCommand: AsyncParsableCommand {
                 }
                 if let to { try Files.create(to, with: token.secret + "\n") }
                 let json: JSONValue = [
-                    "id": token.tokenID, "principal": principal,
+                    "id": token.tokenID, "user": user,
                     "secret": JSONValue.optional(to == nil ? token.secret : ""), "file": to,
                     "expires_at": Times.json(token.expiresAtMs),
                 ]
@@ -101,7 +101,7 @@ struct TokenCommand: AsyncParsableCommand {
         func run(_ session: Session) async throws {
             try session.show(
                 try await session.client.directory.tokens(),
-                columns: ["id", "principal", "kind", "created_at", "expires_at", "revoked", "name"]
+                columns: ["id", "user", "kind", "created_at", "expires_at", "revoked", "name"]
             )
         }
     }
@@ -136,7 +136,7 @@ struct TokenCommand: AsyncParsableCommand {
         @OptionGroup var global: GlobalOptions
 
         func run() async throws {
-            try await Session.run(global, key: keyOption.key) { session in
+            try await Session.run(global, key: keyOption.idempotencyKey) { session in
                 try await session.client.directory.rotateTokenKey(options: session.call)
                 let json: JSONValue = ["rotated": true]
                 try session.show(json, "the token key is rotated\n")

@@ -86,7 +86,7 @@ struct TriggerCommand: AsyncParsableCommand {
             var table = Table("ID", "NUMBER", "CREATED", "FROM", "TITLE")
             for match in result.matches {
                 table.add(
-                    match.caseIDText,
+                    match.idText,
                     match.number.description,
                     Times.text(match.createdAtMs),
                     match.from,

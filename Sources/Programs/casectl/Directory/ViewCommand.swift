@@ -10,7 +10,7 @@ struct ViewCommand: AsyncParsableCommand {
             Your own views are private. All staff have the shared views, and supervisors change them.
 
             EXAMPLES
-              casectl view add "My urgent" --owner me --priority urgent
+              casectl view add "My urgent" --assignee me --priority urgent
               casectl view add Refunds --tag refund --shared
               casectl view set Refunds --shared --rename "Open refunds"
               casectl case list --view "My urgent"
@@ -29,7 +29,7 @@ struct ViewCommand: AsyncParsableCommand {
         @OptionGroup var global: GlobalOptions
 
         func change(_ done: String, _ body: (Session) async throws -> Void) async throws {
-            try await Session.run(global, key: keyOption.key) { session in
+            try await Session.run(global, key: keyOption.idempotencyKey) { session in
                 try await body(session)
                 let line = printable("\(name) \(done)\n", keepLines: true)
                 try session.show(["name": name, "shared": shared], line)
@@ -47,8 +47,8 @@ struct ViewCommand: AsyncParsableCommand {
         @Option(help: "Only in this queue.")
         var queue: String?
 
-        @Option(help: "Only this owner's cases; me for whoever reads the view.")
-        var owner: String?
+        @Option(help: "Only this assignee's cases; me for whoever reads the view.")
+        var assignee: String?
 
         @Option(help: "Only with this tag.")
         var tag: String?
@@ -57,7 +57,7 @@ struct ViewCommand: AsyncParsableCommand {
         var channel: String?
 
         @Option(help: "Only cases that this search finds, as in casectl search.")
-        var find: String?
+        var query: String?
 
         @Option(help: "work (default), newest, oldest, updated or due.")
         var order: ListCommand.Order?
@@ -66,8 +66,8 @@ struct ViewCommand: AsyncParsableCommand {
             if !status.isEmpty { view.statuses = try status.given.map(CaseStatus.parse) }
             if let priority { view.priority = try Priority.parse(orEmpty: priority) }
             if let channel { view.channel = try CaseChannel.parse(orEmpty: channel) }
-            (view.queue, view.owner) = (queue ?? view.queue, owner ?? view.owner)
-            (view.tag, view.words) = (tag ?? view.tag, find ?? view.words)
+            (view.queue, view.assignee) = (queue ?? view.queue, assignee ?? view.assignee)
+            (view.tag, view.query) = (tag ?? view.tag, query ?? view.query)
             view.order = order?.value ?? view.order
         }
     }
@@ -125,7 +125,7 @@ struct ViewCommand: AsyncParsableCommand {
             try session.show(
                 try await session.client.directory.views(),
                 columns: [
-                    "name", "shared", "queue", "owner", "priority", "tag", "channel", "words",
+                    "name", "shared", "queue", "assignee", "priority", "tag", "channel", "words",
                     "statuses",
                 ]
             )
@@ -171,7 +171,7 @@ extension ListRequest {
         let saved = view.list
         if statuses.isEmpty { statuses = saved.statuses }
         if priorities.isEmpty { priorities = saved.priorities }
-        for text in [\Self.queue, \.owner, \.tag, \.words] where self[keyPath: text].isEmpty {
+        for text in [\Self.queue, \.assignee, \.tag, \.query] where self[keyPath: text].isEmpty {
             self[keyPath: text] = saved[keyPath: text]
         }
         (channel, order) = (channel ?? saved.channel, order ?? saved.order)

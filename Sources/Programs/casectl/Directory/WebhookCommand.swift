@@ -50,8 +50,8 @@ struct WebhookCommand: AsyncParsableCommand {
 
         func run(_ session: Session) async throws {
             let delivery = try await session.client.webhooks.test(name)
-            guard delivery.problem.isEmpty else {
-                throw Failure(.refused, "the test failed: \(delivery.problem)")
+            guard delivery.error.isEmpty else {
+                throw Failure(.refused, "the test failed: \(delivery.error)")
             }
             try session.show(delivery.json, "the test arrived: HTTP \(delivery.status)\n")
         }
@@ -75,9 +75,10 @@ struct WebhookCommand: AsyncParsableCommand {
             for (title, list) in lists where !list.isEmpty {
                 text += "\n\(title)\n"
                 for item in list {
-                    let result = item.problem.isEmpty ? "HTTP \(item.status)" : item.problem
+                    let result = item.error.isEmpty ? "HTTP \(item.status)" : item.error
                     let words = [
-                        Times.text(item.at), item.eventID, item.type, item.caseID, item.customerID,
+                        Times.text(item.createdAt), item.eventID, item.type, item.caseID,
+                        item.customerID,
                         "attempt \(item.attempt)", result,
                     ]
                     text += words.filter { !$0.isEmpty }.joined(separator: "  ") + "\n"
@@ -99,7 +100,7 @@ struct WebhookCommand: AsyncParsableCommand {
 
         func run(_ session: Session) async throws {
             let sent = try await session.client.webhooks.resend(event, of: name)
-            if let problem = sent.delivery?.problem, !problem.isEmpty {
+            if let problem = sent.delivery?.error, !problem.isEmpty {
                 throw Failure(.refused, "\(event) failed again: \(problem)")
             }
             let result = sent.delivery == nil ? "is outdated, so it was not sent" : "arrived"
@@ -132,7 +133,7 @@ private struct WebhookOptions: EntryOptions {
     var url: String?
 
     @Option(help: "Send only what this user may see, and not its own changes.")
-    var account: String?
+    var user: String?
 
     @Option(
         help:
@@ -162,7 +163,7 @@ private struct WebhookOptions: EntryOptions {
 
     func apply(to entry: inout Webhook) {
         if let url { entry.url = url }
-        if let account { entry.principal = account }
+        if let user { entry.user = user }
         if !event.isEmpty { entry.events = event.given }
         if let format { entry.format = format }
         if let headerName { entry.headerName = headerName }

@@ -71,7 +71,7 @@ private struct WidgetOptions: EntryOptions {
     static func list(_ session: Session) async throws {
         try session.show(
             try await session.client.directory.widgets(),
-            columns: ["name", "queue", "sites", "key_made_at"]
+            columns: ["name", "queue", "sites", "key_created_at"]
         )
     }
 }

@@ -5,35 +5,35 @@ import CaseClient
 
 extension CaseCommand {
     static let verbs = [
-        CommandGroup(name: "Write", subcommands: [CommentVerb.self, ScheduleReplyVerb.self, SendScheduledReplyVerb.self, CancelScheduledReplyVerb.self, MacroVerb.self, NoteVerb.self, DraftVerb.self, RequestInfoVerb.self, ForwardVerb.self, SubmitSurveyVerb.self]),
-        CommandGroup(name: "Hand over", subcommands: [AssignVerb.self, AcceptVerb.self, DeclineVerb.self, AssignToMeVerb.self, EscalateVerb.self, TransferToQueueVerb.self, TransferToAgentVerb.self, ReassignVerb.self, TakeBackVerb.self, HelpedVerb.self]),
-        CommandGroup(name: "Change status", subcommands: [ParkVerb.self, WaitForExternalVerb.self, ResumeVerb.self, ProposeSolutionVerb.self, NoReplyNeededVerb.self, AcceptSolutionVerb.self, RejectSolutionVerb.self, MarkReadVerb.self, ReopenVerb.self, CloseVerb.self, WithdrawVerb.self]),
+        CommandGroup(name: "Write", subcommands: [ReplyVerb.self, SendLaterVerb.self, SendNowVerb.self, CancelSendVerb.self, MacroVerb.self, NoteVerb.self, DraftVerb.self, RequestInfoVerb.self, ForwardVerb.self, RateVerb.self]),
+        CommandGroup(name: "Hand over", subcommands: [AssignVerb.self, AcceptVerb.self, DeclineVerb.self, AssignToMeVerb.self, EscalateVerb.self, TransferToQueueVerb.self, TransferToAgentVerb.self, ReassignVerb.self, UndoTransferVerb.self, DismissAlertVerb.self]),
+        CommandGroup(name: "Change status", subcommands: [ParkVerb.self, WaitOnThirdPartyVerb.self, ResumeVerb.self, ResolveVerb.self, NoReplyNeededVerb.self, AcceptSolutionVerb.self, RejectSolutionVerb.self, MarkReadVerb.self, ReopenVerb.self, CloseVerb.self, WithdrawVerb.self]),
         CommandGroup(name: "Delete", subcommands: [DeleteVerb.self, MarkSpamVerb.self, RestoreVerb.self, EraseVerb.self, RedactVerb.self]),
         CommandGroup(name: "Describe", subcommands: [UpdateVerb.self, AddTagVerb.self, RemoveTagVerb.self, LinkVerb.self, MarkSenderVerb.self, SplitVerb.self, MergeVerb.self, UndoMergeVerb.self, ReviewVerb.self])
     ]
     static let formerNames = [
-        "case comment --file": "--attach",
-        "case schedule-reply": "send-later",
+        "case reply --file": "--attach",
+        "case send-later": "send-later",
         "case send-later --file": "--attach",
-        "case send-scheduled-reply": "send-now",
-        "case cancel-scheduled-reply": "cancel-send",
+        "case send-now": "send-now",
+        "case cancel-send": "cancel-send",
         "case note --file": "--attach",
         "case request-info --file": "--attach",
         "case forward --file": "--attach",
-        "case submit-survey": "survey",
+        "case rate": "survey",
         "case assign --reason": "--text",
         "case decline --reason": "--text",
         "case escalate --reason": "--text",
-        "case transfer-to-queue": "transfer-queue",
-        "case transfer-queue --reason": "--text",
-        "case transfer-to-agent": "transfer-agent",
-        "case transfer-agent --reason": "--text",
+        "case transfer-to-queue": "transfer-to-queue",
+        "case transfer-to-queue --reason": "--text",
+        "case transfer-to-agent": "transfer-to-agent",
+        "case transfer-to-agent --reason": "--text",
         "case reassign --reason": "--text",
-        "case helped": "dismiss-alert",
+        "case dismiss-alert": "dismiss-alert",
         "case park --reason": "--text",
-        "case wait-for-external": "wait-external",
-        "case wait-external --reason": "--text",
-        "case propose-solution": "resolve",
+        "case wait-on-third-party": "wait-on-third-party",
+        "case wait-on-third-party --reason": "--text",
+        "case resolve": "resolve",
         "case resolve --file": "--attach",
         "case resolve --message": "--text",
         "case reject-solution --reason": "--text",
@@ -44,33 +44,32 @@ extension CaseCommand {
         "case erase --reason": "--text",
         "case add-tag": "tag",
         "case tag --tag": "--text",
-        "case remove-tag": "untag",
-        "case untag --tag": "--text",
-        "case review --remarks": "--text"
+        "case remove-tag": "remove-tag",
+        "case remove-tag --tag": "--text"
     ]
 }
 
-extension CommentVerb: TextCommand {
+extension ReplyVerb: TextCommand {
     static let configuration = CommandConfiguration(
-        commandName: "comment",
+        commandName: "reply",
         abstract: "Reply to the customer.",
-        discussion: "If no person has accepted the case, you become its owner, even above your case limit. A reply sets the case to pending, unless the queue or the reply says to keep it open. The email also goes to everyone on the customer's Cc list. An integration's reply leaves in the company's name, changes neither status nor assignee, and is no first response.\n\nEXAMPLES\n  casectl case comment ID \"We are looking into it\"\n  casectl case comment ID Done --cc caretaker@example.net\n  casectl case comment ID \"I will check and get back to you\" --keep-open\n  casectl case comment ID - < answer.txt"
+        discussion: "If no person has accepted the case, you become its assignee, even above your case limit. A reply sets the case to pending, unless the queue or the reply says to keep it open. The email also goes to everyone on the customer's Cc list. An integration's reply leaves in the company's name, changes neither status nor assignee, and is no first response.\n\nEXAMPLES\n  casectl case reply ID \"We are looking into it\"\n  casectl case reply ID Done --cc caretaker@example.net\n  casectl case reply ID \"I will check and get back to you\" --keep-open\n  casectl case reply ID - < answer.txt"
     )
     static let textHelp = "The text."
     static let isTextRequired = true
 }
 
-extension ScheduleReplyVerb: TextCommand {
+extension SendLaterVerb: TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "send-later",
         abstract: "Reply to the customer at a later time.",
-        discussion: "You become the owner as with a reply now. The customer sees nothing until then. The reply becomes a draft if the customer writes first, or if the case gets another owner or reply, or ends. A case has one scheduled reply at a time.\n\nEXAMPLES\n  casectl case send-later ID \"Your parcel has left\" --at 2h\n  casectl case send-later ID \"It works again\" --at 3d --resolve"
+        discussion: "You become the assignee as with a reply now. The customer sees nothing until then. The reply becomes a draft if the customer writes first, or if the case gets another assignee or reply, or ends. A case has one scheduled reply at a time.\n\nEXAMPLES\n  casectl case send-later ID \"Your parcel has left\" --at 2h\n  casectl case send-later ID \"It works again\" --at 3d --resolve"
     )
     static let textHelp = "The reply."
     static let isTextRequired = true
 }
 
-struct SendScheduledReplyVerb: CaseVerb {
+struct SendNowVerb: CaseVerb {
     static let configuration = CommandConfiguration(
         commandName: "send-now",
         abstract: "Send the scheduled reply now, as your own."
@@ -79,11 +78,11 @@ struct SendScheduledReplyVerb: CaseVerb {
     var entry: UInt64 = 0
     @OptionGroup var target: VerbOptions
     func action() throws -> CaseOperation {
-        .sendScheduledReply(entry: entry)
+        .sendNow(entry: entry)
     }
 }
 
-struct CancelScheduledReplyVerb: CaseVerb {
+struct CancelSendVerb: CaseVerb {
     static let configuration = CommandConfiguration(
         commandName: "cancel-send",
         abstract: "Cancel the scheduled reply; it stays on the case as a draft."
@@ -94,7 +93,7 @@ struct CancelScheduledReplyVerb: CaseVerb {
     var discard: Bool = false
     @OptionGroup var target: VerbOptions
     func action() throws -> CaseOperation {
-        .cancelScheduledReply(entry: entry, discard: discard)
+        .cancelSend(entry: entry, discard: discard)
     }
 }
 
@@ -114,7 +113,7 @@ struct NoteVerb: CaseVerb, TextCommand {
     )
     static let textHelp = "The text."
     static let isTextRequired = true
-    @OptionGroup var attached: FileOptions
+    @OptionGroup var attached: AttachmentOptions
     var files: [String] { attached.paths }
     @OptionGroup var target: VerbOptions
     @OptionGroup var text: TextOptions<Self>
@@ -145,9 +144,9 @@ struct RequestInfoVerb: CaseVerb, TextCommand {
     )
     static let textHelp = "The question."
     static let isTextRequired = true
-    @OptionGroup var attached: FileOptions
+    @OptionGroup var attached: AttachmentOptions
     var files: [String] { attached.paths }
-    @OptionGroup var copies: CopyOptions
+    @OptionGroup var copies: CcOptions
     @OptionGroup var target: VerbOptions
     @OptionGroup var text: TextOptions<Self>
     func action() throws -> CaseOperation {
@@ -167,7 +166,7 @@ struct ForwardVerb: CaseVerb, TextCommand {
     var to: String
     @Option(name: .customLong("entry"), help: .init("The number of the message to forward; 0 sends only your text. Internal notes are refused.", valueName: "entry"))
     var entry: UInt64 = 0
-    @OptionGroup var attached: FileOptions
+    @OptionGroup var attached: AttachmentOptions
     var files: [String] { attached.paths }
     @OptionGroup var target: VerbOptions
     @OptionGroup var text: TextOptions<Self>
@@ -176,7 +175,7 @@ struct ForwardVerb: CaseVerb, TextCommand {
     }
 }
 
-struct SubmitSurveyVerb: CaseVerb, TextCommand {
+struct RateVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "survey",
         abstract: "As the customer, rate a resolved or closed case. The rating can be changed until the case closes."
@@ -188,7 +187,7 @@ struct SubmitSurveyVerb: CaseVerb, TextCommand {
     @OptionGroup var target: VerbOptions
     @OptionGroup var text: TextOptions<Self>
     func action() throws -> CaseOperation {
-        .submitSurvey(rating: rating, text: try text.read())
+        .rate(rating: rating, text: try text.read())
     }
 }
 
@@ -254,9 +253,9 @@ extension EscalateVerb: TextCommand {
 
 struct TransferToQueueVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
-        commandName: "transfer-queue",
+        commandName: "transfer-to-queue",
         abstract: "Transfer a case to another queue, with the status new.",
-        discussion: "`take-back` can undo the transfer within ten minutes, unless work on the case has begun."
+        discussion: "`undo-transfer` can undo the transfer within ten minutes, unless work on the case has begun."
     )
     static let textHelp = "The reason. May be empty."
     static let isTextRequired = false
@@ -271,7 +270,7 @@ struct TransferToQueueVerb: CaseVerb, TextCommand {
 
 struct TransferToAgentVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
-        commandName: "transfer-agent",
+        commandName: "transfer-to-agent",
         abstract: "Transfer a case to another agent."
     )
     static let textHelp = "The reason. May be empty."
@@ -302,26 +301,26 @@ struct ReassignVerb: CaseVerb, TextCommand {
     }
 }
 
-struct TakeBackVerb: CaseVerb {
+struct UndoTransferVerb: CaseVerb {
     static let configuration = CommandConfiguration(
-        commandName: "take-back",
+        commandName: "undo-transfer",
         abstract: "Undo your transfer of a case to another queue.",
-        discussion: "The case gets its status and owner back. Works for ten minutes, unless work on the case has begun."
+        discussion: "The case gets its status and assignee back. Works for ten minutes, unless work on the case has begun."
     )
     @OptionGroup var target: VerbOptions
     func action() throws -> CaseOperation {
-        .takeBack
+        .undoTransfer
     }
 }
 
-struct HelpedVerb: CaseVerb {
+struct DismissAlertVerb: CaseVerb {
     static let configuration = CommandConfiguration(
         commandName: "dismiss-alert",
         abstract: "As a supervisor, dismiss a case's supervisor alert."
     )
     @OptionGroup var target: VerbOptions
     func action() throws -> CaseOperation {
-        .helped
+        .dismissAlert
     }
 }
 
@@ -342,9 +341,9 @@ struct ParkVerb: CaseVerb, TextCommand {
     }
 }
 
-struct WaitForExternalVerb: CaseVerb, TextCommand {
+struct WaitOnThirdPartyVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
-        commandName: "wait-external",
+        commandName: "wait-on-third-party",
         abstract: "Wait for a third party."
     )
     static let textHelp = "The reason for waiting. Shown to staff only."
@@ -354,7 +353,7 @@ struct WaitForExternalVerb: CaseVerb, TextCommand {
     @OptionGroup var target: VerbOptions
     @OptionGroup var text: TextOptions<Self>
     func action() throws -> CaseOperation {
-        .waitForExternal(party: party, reason: try text.read())
+        .waitOnThirdParty(party: party, reason: try text.read())
     }
 }
 
@@ -369,24 +368,24 @@ struct ResumeVerb: CaseVerb {
     }
 }
 
-struct ProposeSolutionVerb: CaseVerb, TextCommand {
+struct ResolveVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "resolve",
         abstract: "Resolve a case; the customer can object during the reopen window.",
-        discussion: "Without a message nothing is sent. If no person has accepted the case, you become its owner, even above your case limit.\n\nEXAMPLES\n  casectl case resolve ID \"We have changed the fuse.\"\n  casectl case resolve ID \"It works again.\" --note \"Fuse 3\""
+        discussion: "Without a message nothing is sent. If no person has accepted the case, you become its assignee, even above your case limit.\n\nEXAMPLES\n  casectl case resolve ID \"We have changed the fuse.\"\n  casectl case resolve ID \"It works again.\" --note \"Fuse 3\""
     )
     static let textHelp = "The message to the customer. It is required if the customer has had no reply yet, in writing or by phone. It is also required if their last message rejected a solution."
     static let isTextRequired = false
     @Option(name: .customLong("note"), help: .init("The resolution note, for staff. Optional. Use - for standard input.", valueName: "note"))
     var note: String = ""
-    @OptionGroup var attached: FileOptions
+    @OptionGroup var attached: AttachmentOptions
     var files: [String] { attached.paths }
-    @OptionGroup var copies: CopyOptions
+    @OptionGroup var copies: CcOptions
     @OptionGroup var target: VerbOptions
     @OptionGroup var text: TextOptions<Self>
     func validate() throws { try Texts.checkStandardInput(note, text.given) }
     func action() throws -> CaseOperation {
-        .proposeSolution(note: try Texts.read(note), message: try text.read()).inCopy(copies)
+        .resolve(note: try Texts.read(note), message: try text.read()).inCopy(copies)
     }
 }
 
@@ -445,7 +444,7 @@ struct MarkReadVerb: CaseVerb {
 struct ReopenVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "reopen",
-        abstract: "Reopen a resolved case; it returns to its owner."
+        abstract: "Reopen a resolved case; it returns to its assignee."
     )
     static let textHelp = "The reason. May be empty."
     static let isTextRequired = false
@@ -507,7 +506,7 @@ struct RestoreVerb: CaseVerb {
     static let configuration = CommandConfiguration(
         commandName: "restore",
         abstract: "As a supervisor, restore a case from the trash.",
-        discussion: "If its owner has left meanwhile, the case waits in its queue. Restoring spam unblocks its sender's address or number, but not a domain."
+        discussion: "If its assignee has left meanwhile, the case waits in its queue. Restoring spam unblocks its sender's address or number, but not a domain."
     )
     @OptionGroup var target: VerbOptions
     func action() throws -> CaseOperation {
@@ -557,7 +556,7 @@ struct AddTagVerb: CaseVerb, TextCommand {
 
 struct RemoveTagVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
-        commandName: "untag",
+        commandName: "remove-tag",
         abstract: "Remove a tag."
     )
     static let textHelp = "The tag."
@@ -582,13 +581,13 @@ struct MarkSenderVerb: CaseVerb {
         abstract: "Set the role of another sender in a case.",
         discussion: "Email from a `customer` (the customer at another address) or a `participant` can change the case's status. Participants also get a copy of each reply. Email from a `machine` is stored as notes. `other` clears the role. The role applies to the case and its follow-ups, and gives no access."
     )
-    @Option(name: .customLong("address"), help: .init("The address, without a display name.", valueName: "address"))
-    var address: String
+    @Option(name: .customLong("email"), help: .init("The address, without a display name.", valueName: "email"))
+    var email: String
     @Option(name: .customLong("as"), help: .init("The sender's role in the case. One of: \(SenderKind.choices).", valueName: "kind"), transform: SenderKind.parse)
     var kind: SenderKind
     @OptionGroup var target: VerbOptions
     func action() throws -> CaseOperation {
-        .markSender(address, as: kind)
+        .markSender(email, as: kind)
     }
 }
 
@@ -618,7 +617,7 @@ struct UndoMergeVerb: CaseVerb {
     static let configuration = CommandConfiguration(
         commandName: "undo-merge",
         abstract: "Open a merged case again.",
-        discussion: "It returns to its owner, or else to its queue. An archived case gets a follow-up, to which the result refers. Messages that came meanwhile stay on the other case, and can be split off."
+        discussion: "It returns to its assignee, or else to its queue. An archived case gets a follow-up, to which the result refers. Messages that came meanwhile stay on the other case, and can be split off."
     )
     @OptionGroup var target: VerbOptions
     func action() throws -> CaseOperation {
@@ -626,18 +625,17 @@ struct UndoMergeVerb: CaseVerb {
     }
 }
 
-struct ReviewVerb: CaseVerb, TextCommand {
+struct ReviewVerb: CaseVerb {
     static let configuration = CommandConfiguration(
         commandName: "review",
         abstract: "As a reviewer or supervisor, rate a case and add remarks. The customer sees neither."
     )
-    static let textHelp = "At most 4,096 bytes; may be empty."
-    static let isTextRequired = false
-    @Option(name: .customLong("rating"), help: .init("1 (poor) to 5 (excellent).", valueName: "mark"))
-    var mark: UInt32
+    @Option(name: .customLong("rating"), help: .init("1 (poor) to 5 (excellent).", valueName: "rating"))
+    var rating: UInt32
+    @Option(name: .customLong("comment"), help: .init("At most 4,096 bytes; may be empty. Use - for standard input.", valueName: "comment"))
+    var comment: String = ""
     @OptionGroup var target: VerbOptions
-    @OptionGroup var text: TextOptions<Self>
     func action() throws -> CaseOperation {
-        .review(mark: mark, remarks: try text.read())
+        .review(rating: rating, comment: try Texts.read(comment))
     }
 }

@@ -10,7 +10,7 @@ struct ChatCommand: AsyncParsableCommand {
             "begin" and "resume" need no token, and give you the visitor's. The limits for visitors apply.
 
             EXAMPLES
-              casectl chat begin shop "My parcel is late" --name Ann --to ann.token
+              casectl chat start shop "My parcel is late" --name Ann --to ann.token
               casectl chat send "The number is 4711" --token-file ann.token
               casectl chat show --token-file ann.token
               casectl chat read delivery-times
@@ -19,12 +19,12 @@ struct ChatCommand: AsyncParsableCommand {
               casectl chat end --token-file ann.token
             """,
         subcommands: [
-            Begin.self, Resume.self, Send.self, Show.self, Read.self, Helped.self, Person.self,
+            Start.self, Resume.self, Send.self, Show.self, Read.self, Helped.self, Person.self,
             End.self,
         ]
     )
 
-    struct Begin: SessionCommand, TextCommand {
+    struct Start: SessionCommand, TextCommand {
         static let configuration = CommandConfiguration(
             commandName: "begin",
             abstract: "Send the first message, which creates the case."
@@ -38,20 +38,20 @@ struct ChatCommand: AsyncParsableCommand {
 
         @Option(help: "The visitor's name.") var name = ""
         @Option(help: "The email address that replies go to if the visitor has left.")
-        var address = ""
+        var email = ""
         @Option(help: "A JWT that the site has signed for its user.") var identity = ""
         @Flag(help: "Send the web form instead. It needs an address, and gives no token.")
         var form = false
 
         @Option(help: "The chat's secret, 32 random characters or more, to repeat the command.")
-        var key: String?
+        var idempotencyKey: String?
 
         @Option(
             help: "Write the token to a new file that only you can read, instead of showing it."
         )
         var to: String?
 
-        @OptionGroup var attached: FileOptions
+        @OptionGroup var attached: AttachmentOptions
         @OptionGroup var global: GlobalOptions
 
         func validate() throws {
@@ -60,15 +60,17 @@ struct ChatCommand: AsyncParsableCommand {
 
         func run(_ session: Session) async throws {
             try Files.requireNew(to)
-            var request = BeginRequest.with {
-                ($0.widget, $0.key, $0.form) = (widget, key ?? session.client.makeKey(), form)
-                ($0.name, $0.address, $0.identity) = (name, address, identity)
+            var request = StartRequest.with {
+                ($0.widget, $0.idempotencyKey, $0.form) = (
+                    widget, idempotencyKey ?? session.client.makeKey(), form
+                )
+                ($0.name, $0.email, $0.identity) = (name, email, identity)
             }
             request.text = try text.read()
             let files = try attached.paths.map {
                 (name: $0, content: try Files.read($0, bytesMax: Attachment.bytesMax))
             }
-            let receipt = try await session.client.visitors.begin(request, attaching: files)
+            let receipt = try await session.client.visitors.start(request, attaching: files)
             try session.show(receipt, savingTokenTo: to)
         }
     }
@@ -77,13 +79,14 @@ struct ChatCommand: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "resume",
             abstract: "Find a signed-in customer's chat, as another device does.",
-            discussion: "With --guest-case and --key, a guest's chat becomes that customer's."
+            discussion:
+                "With --guest-case and --idempotency-key, a guest's chat becomes that customer's."
         )
 
         @Argument(help: "The widget's name.") var widget: String
         @Option(help: "A JWT that the site has signed for its user.") var identity = ""
         @Option(help: "The ID of a case that began as a guest's chat.") var guestCase = ""
-        @Option(help: "The secret with which that chat began.") var key = ""
+        @Option(help: "The secret with which that chat began.") var guestKey = ""
 
         @Option(
             help: "Write the token to a new file that only you can read, instead of showing it."
@@ -96,7 +99,7 @@ struct ChatCommand: AsyncParsableCommand {
             try Files.requireNew(to)
             let request = ResumeChatRequest.with {
                 ($0.widget, $0.identity) = (widget, identity)
-                ($0.guestCase, $0.key) = (guestCase, key)
+                ($0.guestCase, $0.guestKey) = (guestCase, guestKey)
             }
             let receipt = try await session.client.visitors.resume(request)
             guard !receipt.token.isEmpty else {
@@ -117,7 +120,7 @@ struct ChatCommand: AsyncParsableCommand {
         func run(_ session: Session) async throws {
             let id = try await session.visitorsCase()
             _ = try await session.client.visitors.end()
-            let receipt = VisitorReceipt.with { $0.caseIDText = id }
+            let receipt = VisitorReceipt.with { $0.idText = id }
             try session.show(receipt.json, "The chat has ended.\n")
         }
     }
@@ -133,19 +136,19 @@ struct ChatCommand: AsyncParsableCommand {
         static let isTextRequired = true
 
         @OptionGroup var text: TextOptions<Self>
-        @OptionGroup var attached: FileOptions
+        @OptionGroup var attached: AttachmentOptions
         @OptionGroup var keyOption: KeyOption
         @OptionGroup var global: GlobalOptions
 
         func run() async throws {
             let text = try text.read()
-            try await Session.run(global, key: keyOption.key) { session in
+            try await Session.run(global, key: keyOption.idempotencyKey) { session in
                 let id = try await session.visitorsCase()
                 let files = try await session.upload(attached.paths, for: id, session.call)
                 try session.show(
                     try await session.client.visitors.send(
                         text,
-                        files: files,
+                        attachments: files,
                         options: session.call
                     )
                 )
@@ -164,11 +167,11 @@ struct ChatCommand: AsyncParsableCommand {
 
         func run(_ session: Session) async throws {
             let id = try await session.visitorsCase()
-            let pages = HistoryPages(caseID: id, wholeTexts: false, staleness: try .parse([]))
+            let pages = HistoryPages(caseID: id, includeQuoted: false, staleness: try .parse([]))
             var last: UInt64 = 0
             _ = try await pages.read(session) { entry, _ in
                 last = entry.number
-                guard entry.kind == .created || entry.kind == .comment else { return }
+                guard entry.kind == .created || entry.kind == .reply else { return }
                 var shown = entry
                 let isOwn = entry.kind == .created || entry.role == .requester
                 if isOwn || !entry.author.name.isEmpty {
@@ -190,7 +193,8 @@ struct ChatCommand: AsyncParsableCommand {
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            guard let found = try await session.client.help.read(article).articles.first else {
+            guard let found = try await session.client.helpCenter.read(article).articles.first
+            else {
                 throw Failure(.notFound, "there is no public article \(article)")
             }
             let text = printable("\(found.title)\n\n\(found.text)\n", keepLines: true)
@@ -236,7 +240,7 @@ extension Session {
             throw Failure(
                 .notPermitted,
                 "the token is not a visitor's",
-                hints: ["get one with chat begin --to FILE, and pass it with --token-file"]
+                hints: ["get one with chat start --to FILE, and pass it with --token-file"]
             )
         }
         return me.onlyCase
@@ -251,6 +255,6 @@ extension Session {
         let token = receipt.token.isEmpty ? "" : "token  \(receipt.token)\n"
         let state = receipt.suspended ? " (suspended: it waits in the Trash for review)" : ""
         let number = receipt.number == .zero ? "" : "  \(receipt.number)"
-        try show(receipt.json, "case   \(receipt.caseIDText)\(number)\(state)\n" + token)
+        try show(receipt.json, "case   \(receipt.idText)\(number)\(state)\n" + token)
     }
 }

@@ -37,7 +37,7 @@ struct EmailCommand: AsyncParsableCommand {
                 columns: ["case_id", "entry", "since", "tries", "next_at", "problem"]
             )
             guard session.format == .table, mails.count == limit else { return }
-            let total = try await session.client.cases.mails(pageSize: 1).count
+            let total = try await session.client.cases.listOutbox(pageSize: 1).count
             if total > limit { try Terminal.write("\(limit) of \(total)\n") }
         }
     }
@@ -54,7 +54,7 @@ struct EmailCommand: AsyncParsableCommand {
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            let count = try await session.client.cases.retryMails(
+            let count = try await session.client.cases.retryOutbox(
                 of: session.caseID(ifGiven: id)
             )
             try session.show(
@@ -87,8 +87,8 @@ struct EmailCommand: AsyncParsableCommand {
                 .with { ($0.caseID, $0.entry) = (caseID, entry) }
             )
             let whole = """
-                From: \(email.fromName) <\(email.fromAddress)>
-                To: \(email.toName) <\(email.toAddress)>
+                From: \(email.fromName) <\(email.fromEmail)>
+                To: \(email.toName) <\(email.toEmail)>
                 Subject: \(email.subject)
 
                 \(email.text)

@@ -21,18 +21,18 @@ struct IntakeCommand: AsyncParsableCommand {
               casectl intake email - < letter.eml
               casectl intake chat chats/
               casectl intake call call.json --queue default
-              casectl intake refused
+              casectl intake rejected
             """,
-        subcommands: [Mail.self, Chat.self, Call.self, Refused.self]
+        subcommands: [Email.self, Chat.self, Call.self, Rejected.self]
     )
 
-    struct Refused: SessionCommand {
+    struct Rejected: SessionCommand {
         static let configuration = CommandConfiguration(
             commandName: "refused",
             abstract: "List emails that did not become a case, latest first, with the reason.",
             discussion: """
                 A delivery report for an email that you never sent means that your address is being \
-                forged. Refused emails are kept for 30 days. Needs a supervisor's or an admin's \
+                forged. Rejected emails are kept for 30 days. Needs a supervisor's or an admin's \
                 token.
                 """
         )
@@ -48,7 +48,7 @@ struct IntakeCommand: AsyncParsableCommand {
         }
     }
 
-    struct Mail: AsyncParsableCommand {
+    struct Email: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "email",
             abstract: "Submit messages as RFC 5322 files or mbox files."
@@ -60,7 +60,7 @@ struct IntakeCommand: AsyncParsableCommand {
         @OptionGroup var options: IntakeOptions
 
         func run() async throws {
-            try await options.run(isMbox: mbox) { .mail($0) }
+            try await options.run(isMbox: mbox) { .email($0) }
         }
     }
 
@@ -188,7 +188,7 @@ extension CaseClientError {
     var isUnanswered: Bool {
         switch code {
         case .unavailable, .deadlineExceeded, .cancelled: true
-        case .resourceExhausted: [.overloaded, .diskFull, .tooManyCalls].contains(kind)
+        case .resourceExhausted: [.overloaded, .diskFull, .rateLimited].contains(kind)
         default: false
         }
     }

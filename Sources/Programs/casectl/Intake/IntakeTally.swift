@@ -3,7 +3,7 @@ import CaseClient
 /// Counts the outcomes of the mails, chats or call records submitted in one run.
 struct IntakeTally {
     private(set) var created = 0
-    private(set) var commented = 0
+    private(set) var replied = 0
     private(set) var attached = 0
     private(set) var followUps = 0
     private(set) var refused = 0
@@ -23,10 +23,10 @@ struct IntakeTally {
         } else {
             switch receipt.outcome {
             case .created: created += 1
-            case .commented: commented += 1
+            case .replied: replied += 1
             case .attached: attached += 1
             case .followUp: followUps += 1
-            case .refused: refused += 1
+            case .rejected: refused += 1
             case .ignored: ignored += 1
             case nil: attached += 1
             }
@@ -49,8 +49,8 @@ struct IntakeTally {
 
     /// A one-line summary of all counts.
     var line: String {
-        let total = created + commented + attached + followUps + duplicates + refused + ignored
-        return "\(total) taken (\(created) created, \(commented) commented, \(attached) attached, "
+        let total = created + replied + attached + followUps + duplicates + refused + ignored
+        return "\(total) taken (\(created) created, \(replied) commented, \(attached) attached, "
             + "\(followUps) follow-ups, \(duplicates) known before"
             + (ignored == 0 ? "" : ", \(ignored) ignored")
             + "\(refused == 0 ? "" : ", \(refused) refused")), \(failed) failed"

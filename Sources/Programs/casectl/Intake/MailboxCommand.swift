@@ -27,13 +27,13 @@ struct MailboxCommand: AsyncParsableCommand {
             abstract: "Connect a mailbox by password, or replace its sign-in."
         )
 
-        @Argument(help: "The mailbox's address.") var address: String
+        @Argument(help: "The mailbox's address.") var email: String
         @Option(help: "HOST (port 993), imaps://HOST:PORT, or imap://HOST:PORT for STARTTLS.")
         var imap: String
         @Option(
             help: """
                 HOST (port 587), smtps://HOST:PORT, or smtp://HOST:PORT for STARTTLS. Without it, \
-                replies leave through the setting mail-relay.
+                replies leave through the setting email-relay.
                 """
         )
         var smtp = ""
@@ -48,8 +48,8 @@ struct MailboxCommand: AsyncParsableCommand {
 
         func run(_ session: Session) async throws {
             let mailbox = Mailbox.with {
-                ($0.address, $0.imap, $0.smtp, $0.user, $0.queue) = (
-                    address, imap, smtp, user, queue
+                ($0.email, $0.imap, $0.smtp, $0.user, $0.queue) = (
+                    email, imap, smtp, user, queue
                 )
                 ($0.smtpUser, $0.imports) = (smtpUser, imports?.rawValue ?? "")
             }
@@ -59,8 +59,8 @@ struct MailboxCommand: AsyncParsableCommand {
                 smtpPassword: smtpPasswordFile.map(Files.secret) ?? ""
             )
             let stored = try await session.client.mailboxes.list()
-                .first { $0.address == address.lowercased() }
-            var text = "\(address) is connected; check sending with casectl mailbox test\n"
+                .first { $0.email == email.lowercased() }
+            var text = "\(email) is connected; check sending with casectl mailbox test\n"
             if inbox.all > 0 {
                 text +=
                     "emails in its inbox: \(inbox.all), of them \(inbox.unread) unread and \(inbox.today) from today\n"
@@ -68,11 +68,11 @@ struct MailboxCommand: AsyncParsableCommand {
             let isAsked = stored?.imports.isEmpty == true && stored?.inbox.all != 0
             let question = """
                 Which of the emails that are there become cases? Until you choose, only the unread \
-                ones since yesterday do: casectl mailbox import \(address) all|unread|today
+                ones since yesterday do: casectl mailbox import \(email) all|unread|today
                 """
             try session.show(
                 [
-                    "address": address, "inbox": inbox,
+                    "address": email, "inbox": inbox,
                     "question": JSONValue.optional(isAsked ? question : ""),
                 ],
                 isAsked ? text + question + "\n" : text
@@ -89,15 +89,15 @@ struct MailboxCommand: AsyncParsableCommand {
         static let help: ArgumentHelp =
             "The emails from before the connection that become cases. The others stay in the inbox."
 
-        @Argument(help: "The mailbox's address.") var address: String
-        @Argument(help: Import.help) var emails: Choice
+        @Argument(help: "The mailbox's address.") var email: String
+        @Argument(help: Import.help) var imports: Choice
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            try await session.client.mailboxes.importMail(emails.rawValue, from: address)
+            try await session.client.mailboxes.importEmails(self.imports.rawValue, from: email)
             try session.show(
-                ["address": address, "imports": emails.rawValue],
-                "\(address) imports: \(emails.rawValue)\n"
+                ["address": email, "imports": self.imports.rawValue],
+                "\(email) imports: \(self.imports.rawValue)\n"
             )
         }
     }
@@ -113,7 +113,7 @@ struct MailboxCommand: AsyncParsableCommand {
             try session.show(
                 try await session.client.mailboxes.list().map(\.listed),
                 columns: [
-                    "address", "queue", "imap", "provider", "takes_tags", "imports", "problem",
+                    "address", "queue", "imap", "provider", "plus_addressing", "imports", "problem",
                 ]
             )
         }
@@ -124,7 +124,7 @@ struct MailboxCommand: AsyncParsableCommand {
             abstract: "Send a test email to the mailbox, and show each step until it is a case."
         )
 
-        @Argument(help: "The mailbox's address.") var address: String
+        @Argument(help: "The mailbox's address.") var email: String
         @Option(help: "Your own address, which gets the answer to the test case.") var replyTo:
             String
         @OptionGroup var global: GlobalOptions
@@ -134,7 +134,7 @@ struct MailboxCommand: AsyncParsableCommand {
             var shown = 0
             while true {
                 let progress = try await session.client.mailboxes.test(
-                    address,
+                    email,
                     replyTo: replyTo,
                     key: key
                 )
@@ -145,8 +145,8 @@ struct MailboxCommand: AsyncParsableCommand {
                     )
                 }
                 shown = progress.steps.count
-                guard progress.problem.isEmpty else {
-                    throw Failure(.badInput, progress.problem)
+                guard progress.error.isEmpty else {
+                    throw Failure(.badInput, progress.error)
                 }
                 guard !progress.done else { return }
                 try await Task.sleep(for: .milliseconds(250))
@@ -159,14 +159,14 @@ struct MailboxCommand: AsyncParsableCommand {
             abstract: "Stop reading a mailbox, and forget its sign-in. No email is deleted."
         )
 
-        @Argument(help: "The mailbox's address.") var address: String
+        @Argument(help: "The mailbox's address.") var email: String
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            try await session.client.mailboxes.remove(address)
+            try await session.client.mailboxes.remove(email)
             try session.show(
-                ["address": address],
-                "\(address) is removed\n"
+                ["address": email],
+                "\(email) is removed\n"
             )
         }
     }
@@ -192,7 +192,7 @@ struct MailboxCommand: AsyncParsableCommand {
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            let provider = MailProvider.with {
+            let provider = EmailProvider.with {
                 ($0.name, $0.clientID, $0.scopes) = (rename ?? name, clientID, scopes)
                 ($0.authorizeURL, $0.tokenURL) = (authorizeURL, tokenURL)
                 ($0.imap, $0.smtp) = (imap, smtp)

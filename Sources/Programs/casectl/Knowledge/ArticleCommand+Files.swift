@@ -38,8 +38,8 @@ extension ArticleCommand {
             let found =
                 Files.isDirectory(file) || MarkdownFile.isOne(file)
                 ? try MarkdownFile.articles(at: file) : try TopicFile(file).articles(rows: rows)
-            let knowledge = session.client.knowledge
-            let known = Set(try await knowledge.list().map(\.name))
+            let knowledge = session.client.articles
+            let known = Set(try await knowledge.list().map(\.slug))
             var (added, changed, unchanged, refused) = (0, 0, 0, 0)
             var meter = ProgressMeter(isShown: Terminal.isWatched)
             for (done, (source, given)) in found.enumerated() {
@@ -94,13 +94,13 @@ extension ArticleCommand {
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            let names = try await session.client.knowledge.list().map(\.name)
+            let names = try await session.client.articles.list().map(\.slug)
             try Files.createDirectory(folder)
             guard try Files.names(in: folder).isEmpty else {
                 throw Failure(.badInput, "\(folder): is not empty", hints: ["name a new folder"])
             }
             for name in names {
-                let text = MarkdownFile.text(of: try await session.client.knowledge.get(name))
+                let text = MarkdownFile.text(of: try await session.client.articles.get(name))
                 try Files.create("\(folder)/\(name).md", with: text, mode: 0o644)
             }
             try session.show(["exported": names.count], "\(names.count) exported to \(folder)\n")
@@ -115,7 +115,7 @@ extension ArticleChange {
         func words(_ article: Article) -> [[Substring]] {
             [article.title, article.text].map { $0.split(whereSeparator: \.isWhitespace) }
         }
-        return isPublic == true && !stored.isPublic
+        return isPublic == true && !stored.public
             && words(applied(to: stored)) != words(applied(to: nil))
     }
 }

@@ -12,8 +12,8 @@ struct ArticleCommand: AsyncParsableCommand {
 
             EXAMPLES
               casectl article add returns --title "Returning a lamp" --text - < returns.md
-              casectl article change returns --public --question "Can I send it back?"
-              casectl article change returns --automatic
+              casectl article set returns --public --question "Can I send it back?"
+              casectl article set returns --ai-approved
               casectl article import help/
               casectl article versions returns
             """,
@@ -37,7 +37,7 @@ struct ArticleCommand: AsyncParsableCommand {
             inversion: .prefixedNo,
             help: "Let the AI agent offer the article. It must be public and have a text."
         )
-        var isAutomatic: Bool?
+        var aiApproved: Bool?
 
         // `--language` is the global option for casectl's own output.
         @Option(
@@ -54,7 +54,7 @@ struct ArticleCommand: AsyncParsableCommand {
 
         func apply(to change: inout ArticleChange) {
             change.isPublic = isPublic ?? change.isPublic
-            change.isAutomatic = isAutomatic ?? (isPublic == false ? false : change.isAutomatic)
+            change.aiApproved = aiApproved ?? (isPublic == false ? false : change.aiApproved)
             change.language = language ?? change.language
         }
     }
@@ -89,13 +89,13 @@ struct ArticleCommand: AsyncParsableCommand {
 
         func run() async throws {
             let article = try contents.change().applied(to: nil)
-            try await Session.run(global, key: keyOption.key) { session in
-                let version = try await session.client.knowledge.put(
+            try await Session.run(global, key: keyOption.idempotencyKey) { session in
+                let version = try await session.client.articles.put(
                     article,
                     createOnly: true,
                     options: session.call
                 )
-                try session.show(article: article.name, version: version, "is added")
+                try session.show(article: article.slug, version: version, "is added")
             }
         }
     }
@@ -119,7 +119,7 @@ struct ArticleCommand: AsyncParsableCommand {
         func validate() throws { try Switches.check(global) }
 
         func run(_ session: Session) async throws {
-            let (knowledge, change) = (session.client.knowledge, try contents.change())
+            let (knowledge, change) = (session.client.articles, try contents.change())
             var article = try await knowledge.get(change.name)
             let before = article.version
             if let restore {
@@ -154,16 +154,16 @@ struct ArticleCommand: AsyncParsableCommand {
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            let article = try await session.client.knowledge.get(name, version: atVersion ?? 0)
+            let article = try await session.client.articles.get(name, version: atVersion ?? 0)
             var lines = FieldLines()
-            lines.add("name", article.name)
+            lines.add("name", article.slug)
             lines.add("title", article.title)
             lines.add("language", article.language)
-            lines.add("public", article.isPublic ? "yes" : "no")
-            lines.add("automatic", article.isAutomatic ? "yes" : "no")
+            lines.add("public", article.public ? "yes" : "no")
+            lines.add("automatic", article.aiApproved ? "yes" : "no")
             lines.add("version", "\(article.version)")
-            lines.add("changed", Times.text(article.changedAtMs))
-            lines.add("changed by", article.changedBy)
+            lines.add("changed", Times.text(article.updatedAtMs))
+            lines.add("changed by", article.updatedBy)
             for question in article.questions { lines.add("question", question) }
             let text = article.text.isEmpty ? "" : "\n\(article.text)\n"
             try session.show(article.json, lines.text + printable(text, keepLines: true))
@@ -173,12 +173,12 @@ struct ArticleCommand: AsyncParsableCommand {
     struct List: SessionCommand {
         static let configuration = CommandConfiguration(abstract: "List articles.")
 
-        @Argument(help: "List only the articles that have these words.") var words: [String] = []
+        @Argument(help: "List only the articles that have these words.") var query: [String] = []
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
             try session.show(
-                try await session.client.knowledge.list(words: words.joined(separator: " ")),
+                try await session.client.articles.list(query: query.joined(separator: " ")),
                 columns: ["name", "public", "automatic", "language", "question_count", "title"]
             )
         }
@@ -195,9 +195,9 @@ struct ArticleCommand: AsyncParsableCommand {
 
         func run(_ session: Session) async throws {
             try session.show(
-                try await session.client.knowledge.versions(of: name).versions,
+                try await session.client.articles.versions(of: name).versions,
                 columns: [
-                    "version", "changed_at", "changed_by", "public", "automatic", "text_bytes",
+                    "version", "updated_at", "updated_by", "public", "automatic", "text_bytes",
                     "question_count", "title",
                 ]
             )
@@ -214,8 +214,8 @@ struct ArticleCommand: AsyncParsableCommand {
         @OptionGroup var global: GlobalOptions
 
         func run() async throws {
-            try await Session.run(global, key: keyOption.key) { session in
-                try await session.client.knowledge.remove(name, options: session.call)
+            try await Session.run(global, key: keyOption.idempotencyKey) { session in
+                try await session.client.articles.remove(name, options: session.call)
                 try session.show(["name": name], "\(name) is removed\n")
             }
         }
@@ -239,20 +239,20 @@ struct ArticleChange {
     var text: String?
     var language: String?
     var isPublic: Bool?
-    var isAutomatic: Bool?
+    var aiApproved: Bool?
 
     var onlyAddsQuestions: Bool {
-        title == nil && text == nil && language == nil && isPublic == nil && isAutomatic == nil
+        title == nil && text == nil && language == nil && isPublic == nil && aiApproved == nil
     }
 
     /// Returns `stored` after the change, or a new article.
     func applied(to stored: Article?) -> Article {
-        var article = stored ?? .with { ($0.name, $0.title) = (name, defaultTitle) }
+        var article = stored ?? .with { ($0.slug, $0.title) = (name, defaultTitle) }
         article.title = title ?? article.title
         article.text = text ?? article.text
         article.language = language ?? article.language
-        article.isPublic = isPublic ?? article.isPublic
-        article.isAutomatic = isAutomatic ?? (article.isAutomatic && article.isPublic)
+        article.public = isPublic ?? article.public
+        article.aiApproved = aiApproved ?? (article.aiApproved && article.public)
         article.questions += questions
         return article
     }

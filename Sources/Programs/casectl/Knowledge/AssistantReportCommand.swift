@@ -30,7 +30,7 @@ struct AssistantReportCommand: SessionCommand {
         var articles = Table("ARTICLE", "OFFERED", "RESOLVED", "ESCALATED", "SENT BY AGENTS")
         for article in report.articles {
             let counts = [article.answered, article.resolved, article.handedOver, article.inserted]
-            articles.add([article.id] + counts.map { "\($0)" })
+            articles.add([article.slug] + counts.map { "\($0)" })
         }
         let tables = [
             (reasons, !report.handOvers.isEmpty), (articles, !report.articles.isEmpty),
@@ -43,7 +43,7 @@ extension AssistantReport {
     fileprivate var summary: String {
         """
         queues: \(queues.isEmpty ? "none; see casectl queue set NAME --ai-agent" : queues.joined(separator: ", "))
-        articles: \(articleCount), of which \(publicCount) public and \(automaticCount) that it may offer
+        articles: \(articleCount), of which \(publicCount) public and \(aiApprovedCount) that it may offer
         cases in the last \(days) days: \(handled), of which \(answered) were offered articles
         \(resolved) resolved, \(handedOver) escalated, \(ended) closed by the customer, \(working) with it now
         \(acknowledged) left with your agents after articles in the acknowledgement
@@ -89,7 +89,7 @@ struct AssistedCasesCommand: SessionCommand {
         var request = AssistedCasesRequest()
         (request.kind, request.days) = (kind, days)
         (request.article, request.reason) = (article, reason)
-        let zone = try await session.client.cases.report(.ofToday).zone
+        let zone = try await session.client.cases.report(.ofToday).timeZone
         try await StatsOutput(session: session, isCSV: csv).writeCases { token in
             request.pageToken = token
             let page = try await session.client.assistantReports.assistedCases(request)

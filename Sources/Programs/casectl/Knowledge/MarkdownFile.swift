@@ -38,7 +38,7 @@ enum MarkdownFile {
         func quoted(_ text: String) -> String { JSONValue.string(text).text }
         let lines = [
             fence, "title: \(quoted(article.title))", "language: \(quoted(article.language))",
-            "public: \(article.isPublic)", "automatic: \(article.isAutomatic)", "questions:",
+            "public: \(article.public)", "automatic: \(article.aiApproved)", "questions:",
         ]
         let questions = article.questions.map { "  - \(quoted($0))" }
         return (lines + questions + [fence, "", article.text, ""]).joined(separator: "\n")
@@ -108,7 +108,7 @@ enum MarkdownFile {
                 case "title": change.title = try scalar(value, at: place)
                 case "language", "lang": change.language = try scalar(value, at: place)
                 case "public": change.isPublic = try flag(value, at: place)
-                case "automatic": change.isAutomatic = try flag(value, at: place)
+                case "automatic": change.aiApproved = try flag(value, at: place)
                 case "questions" where !value.isEmpty && value != "[]":
                     throw Failure(.badInput, "\(place): put each question on a line, after \"- \"")
                 default: break

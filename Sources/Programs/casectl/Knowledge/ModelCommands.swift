@@ -76,7 +76,7 @@ extension ModelText {
         let blocks = [
             parts.map(\.text).joined(),
             nextStep.isEmpty ? "" : "Next step: \(nextStep)",
-            sources.map { "[\($0.number)] \($0.title) (\($0.id))" }.joined(separator: "\n"),
+            sources.map { "[\($0.number)] \($0.title) (\($0.slug))" }.joined(separator: "\n"),
             unsupported.isEmpty ? "" : "In no source: " + unsupported.joined(separator: ", "),
         ]
         return blocks.filter { !$0.isEmpty }.joined(separator: "\n\n") + "\n"

@@ -18,7 +18,7 @@ struct SuggestCommand: SessionCommand {
     )
 
     @Argument(help: "The question, or - for standard input.")
-    var words: [String] = []
+    var question: [String] = []
 
     @Option(name: .customLong("case"), help: "A case's number or id, instead of a question.")
     var caseID: String?
@@ -32,14 +32,14 @@ struct SuggestCommand: SessionCommand {
     @OptionGroup var global: GlobalOptions
 
     func validate() throws {
-        guard words.isEmpty != (caseID == nil) else {
+        guard question.isEmpty != (caseID == nil) else {
             throw ValidationError("give either a question or --case")
         }
     }
 
     func run(_ session: Session) async throws {
         var request = SuggestRequest.with { ($0.limit, $0.publicOnly) = (limit, publicOnly) }
-        request.text = words == ["-"] ? try Texts.read("-") : words.joined(separator: " ")
+        request.text = question == ["-"] ? try Texts.read("-") : question.joined(separator: " ")
         request.caseID = try await session.caseID(ifGiven: caseID)
         let found = try await session.client.assistant.suggest(request, options: session.call)
         try session.show(found.json, Self.text(found))
@@ -51,8 +51,8 @@ struct SuggestCommand: SessionCommand {
         var table = Table("SCORE", "NAME", "READERS", "TITLE")
         for article in found.articles {
             let readers =
-                article.isSendable ? "automatic" : article.isPublic ? "public" : "internal"
-            table.add(decimals(article.score), article.id, readers, article.title)
+                article.aiApproved ? "automatic" : article.public ? "public" : "internal"
+            table.add(decimals(article.score), article.slug, readers, article.title)
         }
         return table.text + "\nScored by \(method(of: found.scoring)).\n"
     }
@@ -107,7 +107,7 @@ struct EvaluateCommand: SessionCommand {
                 throw Failure(.unavailable, "the way of scoring has changed\(reason): try again")
             }
             outcomes += response.outcomes.map {
-                .init(hasArticle: $0.hasArticle, place: Int($0.place), isOffered: $0.isOffered)
+                .init(hasArticle: $0.hasArticle, place: Int($0.rank), isOffered: $0.isOffered)
             }
         }
         let evaluation = Evaluation(outcomes)
@@ -122,7 +122,7 @@ struct EvaluateCommand: SessionCommand {
         var (missing, progressAt, toldAt) = (UInt32.max, ContinuousClock.now, ContinuousClock.now)
         while true {
             let state = try await session.client.assistant.evaluate([])
-            guard state.hasEndpoint, state.scoring != .mixed, state.articleCount > 0 else {
+            guard state.hasEndpoint, state.scoring != .hybrid, state.articleCount > 0 else {
                 return state
             }
             if state.embeddingsMissing < missing {
@@ -171,8 +171,8 @@ private func decimals(_ thousandths: some BinaryInteger) -> String {
     "\(thousandths / 1_000).\(String(1_000 + Int(thousandths) % 1_000).dropFirst())"
 }
 
-private func name(of scoring: Scoring?) -> String { scoring == .mixed ? "mixed" : "pieces" }
+private func name(of scoring: Scoring?) -> String { scoring == .hybrid ? "mixed" : "pieces" }
 
 private func method(of scoring: Scoring?) -> String {
-    scoring == .mixed ? "pieces of words and embeddings" : "pieces of words"
+    scoring == .hybrid ? "pieces of words and embeddings" : "pieces of words"
 }

@@ -30,45 +30,50 @@ struct DashboardCommand: SessionCommand {
 
     func run(_ session: Session) async throws {
         guard follow, session.format == .table, Screen.isPossible else {
-            let board = try await session.client.directory.board()
+            let board = try await session.client.directory.dashboard()
             return try session.show(board.json, board.text(at: Times.now))
         }
         try await Screen.follow(every: Self.interval) {
-            let board = try await session.client.directory.board()
+            let board = try await session.client.directory.dashboard()
             return "casectl dashboard   \(Times.now)   q quits\n\n" + board.text(at: Times.now)
         }
     }
 }
 
-extension BoardResponse {
+extension Dashboard {
     fileprivate func text(at now: Timestamp) -> String {
         var people = Table("AGENT", "PRESENCE", "CASES", "MAXIMUM")
         for agent in agents {
-            people.add(agent.name, agent.presence.label, "\(agent.inHand)", "\(agent.maximum)")
+            people.add(
+                agent.name,
+                agent.presence.label,
+                "\(agent.activeCases)",
+                "\(agent.caseLimit)"
+            )
         }
         var queues = Table("QUEUE", "FOR", "UNASSIGNED", "LONGEST", "WHY")
-        for line in lines {
+        for line in self.queues {
             queues.add(
                 line.queue,
                 line.team.isEmpty ? "supervisors" : line.team,
-                "\(line.waiting)",
+                "\(line.unassigned)",
                 Times.length(UInt64(max(0, now.rawValue - line.oldestAtMs))),
                 line.obstacleText
             )
         }
-        return people.text + "\n" + (lines.isEmpty ? "no case is unassigned\n" : queues.text)
+        return people.text + "\n" + (self.queues.isEmpty ? "no case is unassigned\n" : queues.text)
     }
 }
 
-extension BoardLine {
+extension QueueBacklog {
     /// The reason why the waiting cases are not being assigned. Empty if nothing prevents
     /// assignment.
     var obstacleText: String {
-        switch obstacle {
+        switch reason {
         case nil: ""
-        case .nobody: "nobody is there for them"
+        case .noAgents: "nobody is there for them"
         case .skills: "nobody has the skills"
-        case .absent: "nobody is there who takes cases"
+        case .unavailable: "nobody is there who takes cases"
         case .full: "all have their maximum"
         case .keptForChat: "the remaining capacity is kept for chats"
         case .unaccepted: "each has three cases that they have not accepted"

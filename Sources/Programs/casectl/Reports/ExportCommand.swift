@@ -37,9 +37,9 @@ struct ExportCommand: SessionCommand {
             query.statuses = CaseStatus.allCases
         }
         if let since {
-            query.changedSinceMs = try Times.instant(since, now: Times.now, isPast: true)
+            query.updatedSinceMs = try Times.instant(since, now: Times.now, isPast: true)
         }
-        query.order = .created
+        query.order = .oldest
         query.pageSize = 500
         var meter = ProgressMeter(isShown: progress || Terminal.isWatched)
         var done = 0
@@ -58,7 +58,7 @@ struct ExportCommand: SessionCommand {
     private func write(_ id: CaseID, _ client: CaseClient) async throws {
         let record = try await client.cases.get(id)
         try Terminal.write(record.json.text + "\n")
-        for try await entry in client.cases.entries(of: id, wholeTexts: true) {
+        for try await entry in client.cases.entries(of: id, includeQuoted: true) {
             // Skip entries that were added after the case was read. They belong to a later version.
             guard entry.version <= record.version else { break }
             try Terminal.write((["case_id": id] + entry.json).text + "\n")

@@ -14,25 +14,25 @@ struct StatsCommand: SessionCommand {
 
             EXAMPLES
               casectl stats
-              casectl stats --period last-week --by queue
+              casectl stats --period last-week --group-by queue
               casectl stats --period last-30-days --busiest-hours
               casectl stats --from 2026-03-01 --to 2026-03-31 --queue billing -o json
-              casectl stats --days 30 --by day --by agent
+              casectl stats --days 30 --group-by day --group-by agent
               casectl stats --days 365 --csv > year.csv
               casectl stats --period this-month --queue billing --cases sla-missed
             """
     )
 
-    /// A value of `--by`.
+    /// A value of `--group-by`.
     enum Grouping: Equatable {
         case interval(ReportInterval)
-        case dimension(StatisticsDimension)
+        case dimension(Dimension)
 
         @Sendable static func parse(_ text: String) throws -> Grouping {
             if let interval = ReportInterval(label: text) { return .interval(interval) }
-            if let dimension = StatisticsDimension(label: text) { return .dimension(dimension) }
+            if let dimension = Dimension(label: text) { return .dimension(dimension) }
             throw ValidationError(
-                "'\(text)' is none of \(StatisticsDimension.choices), \(ReportInterval.choices)"
+                "'\(text)' is none of \(Dimension.choices), \(ReportInterval.choices)"
             )
         }
     }
@@ -56,7 +56,7 @@ struct StatsCommand: SessionCommand {
             """,
         transform: Grouping.parse
     )
-    var by: [Grouping] = []
+    var groupBy: [Grouping] = []
 
     @Option(help: "Only this queue.")
     var queue = ""
@@ -99,12 +99,12 @@ struct StatsCommand: SessionCommand {
 
     @OptionGroup var global: GlobalOptions
 
-    private var dimensions: [StatisticsDimension] {
-        by.compactMap { if case .dimension(let dimension) = $0 { dimension } else { nil } }
+    private var dimensions: [Dimension] {
+        groupBy.compactMap { if case .dimension(let dimension) = $0 { dimension } else { nil } }
     }
 
     private var intervals: [ReportInterval] {
-        by.compactMap { if case .interval(let interval) = $0 { interval } else { nil } }
+        groupBy.compactMap { if case .interval(let interval) = $0 { interval } else { nil } }
     }
 
     func validate() throws {
@@ -115,8 +115,10 @@ struct StatsCommand: SessionCommand {
         if let days, !(1...ClosedRange<ReportDay>.lengthMax).contains(Int(days)) {
             throw ValidationError("--days: from 1 to \(ClosedRange<ReportDay>.lengthMax)")
         }
-        guard [!by.isEmpty, total, busiestHours, cases != nil].count(where: \.self) <= 1 else {
-            throw ValidationError("--by, --total, --busiest-hours and --cases exclude each other")
+        guard [!groupBy.isEmpty, total, busiestHours, cases != nil].count(where: \.self) <= 1 else {
+            throw ValidationError(
+                "--group-by, --total, --busiest-hours and --cases exclude each other"
+            )
         }
         if cases == nil, withoutAgent || weekday != nil || hour != nil {
             throw ValidationError("--without-agent, --weekday and --hour need --cases")
@@ -125,7 +127,7 @@ struct StatsCommand: SessionCommand {
             throw ValidationError("--busiest-hours counts new cases, which have no --agent yet")
         }
         if intervals.count > 1 {
-            throw ValidationError("--by takes one of hour, day, week and month")
+            throw ValidationError("--group-by takes one of hour, day, week and month")
         }
     }
 
@@ -134,7 +136,7 @@ struct StatsCommand: SessionCommand {
         let request = try await self.request(session)
         if cases != nil { return try await list(request, output) }
         let report = try await session.client.cases.report(request).attributed(to: request)
-        if by.count > 1 {
+        if groupBy.count > 1 {
             let keys = ReportCSV.Key.series(report.interval) + dimensions.map { .group($0) }
             try output.write(report.groups, keys: keys)
         } else if busiestHours {
@@ -169,7 +171,7 @@ struct StatsCommand: SessionCommand {
         var request = ReportRequest.with {
             ($0.queue, $0.team, $0.agent, $0.channel, $0.tag) = (queue, team, agent, channel, tag)
             $0.interval = intervals.first
-            if by.count > 1 { $0.seriesBy = dimensions } else { $0.by = dimensions.first }
+            if groupBy.count > 1 { $0.seriesBy = dimensions } else { $0.groupBy = dimensions.first }
         }
         guard period != nil || from != nil else {
             (request.days, request.interval) = (days ?? 7, request.interval ?? .day)

@@ -16,7 +16,7 @@ struct StatsOutput {
     let isCSV: Bool
 
     /// Writes a line for each row. Only the text has the `heading`.
-    func write(_ rows: [Statistics], keys: [ReportCSV.Key], below heading: String = "") throws {
+    func write(_ rows: [Metrics], keys: [ReportCSV.Key], below heading: String = "") throws {
         guard !isCSV else { return try Terminal.write(ReportCSV.table(rows, keys: keys)) }
         guard session.format == .table else {
             for row in rows {
@@ -91,7 +91,7 @@ struct StatsOutput {
 }
 
 extension CaseReport {
-    var heading: String { "\(firstDay) to \(lastDay), \(zone.isEmpty ? "UTC" : zone)\n\n" }
+    var heading: String { "\(firstDay) to \(lastDay), \(timeZone.isEmpty ? "UTC" : timeZone)\n\n" }
 
     /// The heading, the trends, and the present backlog.
     var overview: String {
@@ -99,7 +99,7 @@ extension CaseReport {
             "\(metric.rawValue) \(Self.sparkline(series.map { metric.value(in: $0) ?? 0 }))\n"
         }
         return heading + trends.joined()
-            + "now: \(now.waiting) unassigned, \(now.open) open, \(now.pending) pending\n\n"
+            + "now: \(now.unassigned) unassigned, \(now.open) open, \(now.pending) pending\n\n"
     }
 
     /// Draws a bar for each value, scaled to the highest.
@@ -111,7 +111,7 @@ extension CaseReport {
 
 extension CountedCase {
     fileprivate var cells: [String] {
-        guard caseID != nil else {
+        guard id != nil else {
             return ["", localTime, queue, agent, isErased ? "(erased)" : "(not yours to read)", ""]
         }
         return [number.description, localTime, queue, agent, title, details]
@@ -129,7 +129,7 @@ extension CountedCase {
     }
 }
 
-extension Statistics {
+extension Metrics {
     /// The cluster's counts, followed by the metrics that are derived from them.
     fileprivate var jsonWithMetrics: JSONValue {
         let counts = Set(json.members.map(\.name))

@@ -17,7 +17,7 @@ extension TopMetrics {
         if headless > 0 { alarms.append("\(headless) groups have no leader") }
         if behind > 0 { alarms.append("replicas lack \(behind) entries") }
         for node in nodes {
-            alarms += node.load?.objections.map { "node \(node.id): \($0)" } ?? []
+            alarms += node.load?.notReadyReasons.map { "node \(node.id): \($0)" } ?? []
         }
         let warnings = alarms.map { "! " + printable($0, keepLines: false) + "\n" }.joined()
         return head + "\n" + warnings + "\n" + nodeTable.text + "\n" + groupTable.text
@@ -39,7 +39,7 @@ extension TopMetrics {
             table.add(
                 "\(node.id)",
                 node.address,
-                load.objections.isEmpty ? "ready" : "NOT READY",
+                load.notReadyReasons.isEmpty ? "ready" : "NOT READY",
                 Self.time(load.uptimeMs),
                 "\(node.leads)",
                 Self.number(rates?.calls),
@@ -88,7 +88,8 @@ extension TopMetrics {
         let load = node.load
         return [
             "node_id": node.id, "address": node.address, "answers": load != nil,
-            "objections": load?.objections ?? [], "uptime_ms": load?.uptimeMs, "leads": node.leads,
+            "objections": load?.notReadyReasons ?? [], "uptime_ms": load?.uptimeMs,
+            "leads": node.leads,
             "calls_per_second": node.rates?.calls, "calls_open": load?.callsOpen,
             "connections": load?.connections, "commands_per_second": node.rates?.commands,
             "commit_ms": node.rates?.commitMilliseconds, "syncs_per_second": node.rates?.syncs,

@@ -70,13 +70,16 @@ struct WatchCommand: SessionCommand {
 
     private func show(_ event: WatchEvent, _ session: Session) throws {
         let what =
-            event.gone
+            event.removed
             ? "gone from your sight"
             : "\(event.action)  \(session.label(event.status))  version \(event.version)  "
-                + "owner \(event.owner.isEmpty ? "nobody" : event.owner)  by \(event.actor)"
+                + "assignee \(event.assignee.isEmpty ? "nobody" : event.assignee)  by \(event.actor)"
         try session.show(
             event.json,
-            printable("\(Times.text(event.atMs))  \(event.caseIDText)  \(what)\n", keepLines: true)
+            printable(
+                "\(Times.text(event.createdAtMs))  \(event.idText)  \(what)\n",
+                keepLines: true
+            )
         )
     }
 }

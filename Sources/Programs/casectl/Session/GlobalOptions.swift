@@ -80,7 +80,7 @@ enum OutputFormat: String, ExpressibleByArgument, CaseIterable {
     static let help: ArgumentHelp = "A table for people, or JSON for programs."
 }
 
-/// The `--key` option, which sets a command's idempotency key.
+/// The `--idempotency-key` option, which sets a command's idempotency key.
 struct KeyOption: ParsableArguments {
     @Option(
         help: """
@@ -88,5 +88,5 @@ struct KeyOption: ParsableArguments {
             random key is used, and shown if the outcome stays unknown.
             """
     )
-    var key: String?
+    var idempotencyKey: String?
 }

@@ -24,7 +24,7 @@ extension Connection {
             } ?? []
         case .unavailable, .deadlineExceeded:
             if error.outcomeUnknown, let key = error.idempotencyKey {
-                return ["repeat the same command with --key \(key)"]
+                return ["repeat the same command with --idempotency-key \(key)"]
             }
             let roots = """
                 without certificates to trust, plain text was tried: pass them with --ca or \
@@ -37,7 +37,7 @@ extension Connection {
             return [
                 error.kind == .exists
                     ? "use set to change an existing entry"
-                    : "use another --key for another request"
+                    : "use another --idempotency-key for another request"
             ]
         case .outOfRange: return ["read the state again, and watch without --resume-token"]
         case .invalidArgument where error.message.contains("is not a case id"):
@@ -94,8 +94,8 @@ extension Session {
         case "team", "teams": ("team", try await client.directory.teams().map(\.name))
         case "queue", "queues": ("queue", try await client.directory.queues().map(\.name))
         case "setting": ("settings", try await client.cluster.settings().map(\.name))
-        case "agent", "principal", "helpers":
-            ("agent", try await client.directory.principals().map(\.name))
+        case "agent", "user", "helpers":
+            ("agent", try await client.directory.users().map(\.name))
         default: nil
         }
     }

@@ -236,8 +236,8 @@ final class Admission: Sendable {
         if case .propose(let command) = decision(), let context = running?.context {
             // Without a quorum the command would stay in the log, and take effect much later.
             try await context.catchUpDirectory()
-            // The audit log takes only a principal's commands, and the secret is worth an admin's token.
-            let admins = context.system.machine.state.principals.filter { $0.role == .admin }.map(
+            // The audit log takes only a user's commands, and the secret is worth an admin's token.
+            let admins = context.system.machine.state.users.filter { $0.role == .admin }.map(
                 \.id
             )
             var admin = (admins.first { $0 == ClusterBootstrap.admin } ?? admins.first).map {

@@ -50,7 +50,7 @@ package struct NodeConfiguration: Equatable, Sendable {
     /// A file with the first admin's token. If empty, the bootstrapping node generates one.
     package var adminTokenPath = ""
     /// A file with the mail relay's password or access token. It is read again for each mail.
-    package var mailSecretPath = ""
+    package var emailSecretPath = ""
     /// The number of shards in a new cluster. It cannot be changed later.
     package var shardCount = 16
     /// The stores' limits and versions. No option sets them; tests add a next cluster version.
@@ -189,7 +189,7 @@ extension NodeOption {
                 \.consolePlaintext,
                 "no TLS for the desk, because only a proxy on a private network reaches it"
             ),
-            setting("desk-address", "URL", "the desk's public address, for links"),
+            setting("public-url", "URL", "the desk's public address, for links"),
             setting(
                 "trusted-proxies",
                 "addresses",
@@ -223,11 +223,11 @@ extension NodeOption {
                 "the number of shards in a new cluster; can't be changed later"
             ),
             text(
-                "mail-secret-file",
+                "email-secret-file",
                 "path",
-                \.mailSecretPath,
+                \.emailSecretPath,
                 """
-                a file with the password or access token of the user in the mail-relay setting; \
+                a file with the password or access token of the user in the email-relay setting; \
                 read again for each mail
                 """
             ),

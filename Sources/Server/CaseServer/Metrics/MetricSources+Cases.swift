@@ -26,7 +26,7 @@ extension MetricSources {
         page.gauge(
             "casecluster_mailboxes_failing",
             "Mailboxes of the cluster whose last read failed.",
-            state.mailboxes.count { !$0.problem.isEmpty }
+            state.mailboxes.count { !$0.error.isEmpty }
         )
         page.gauge(
             "casecluster_webhooks_failing",
@@ -75,35 +75,35 @@ extension MetricSources {
         let known = backlog == nil ? [] : context.system.machine.state.queues.map(\.id)
         let queues = Series(known, by: "queue") { [$0.rawValue] }
         page.gauge(
-            "casecluster_cases_waiting",
+            "casecluster_cases_unassigned",
             "New and escalated cases in the shards that this node leads.",
             queues
         ) { backlog?.cases[$0]?.count ?? 0 }
         page.gauge(
-            "casecluster_case_oldest_waiting_seconds",
+            "casecluster_case_oldest_unassigned_seconds",
             "Seconds since the oldest of them entered its queue, closed hours included; 0 if none waits.",
             queues
         ) { age(backlog?.cases[$0]?.oldest) }
         page.gauge(
-            "casecluster_mails_waiting",
+            "casecluster_emails_waiting",
             "Mails that have not left yet, in the shards that this node leads.",
             Series(backlog)
         ) { $0.mails.count }
         page.gauge(
-            "casecluster_mail_oldest_waiting_seconds",
+            "casecluster_email_oldest_waiting_seconds",
             "Seconds since the oldest of them was written; 0 if none waits.",
             Series(backlog)
         ) { age($0.mails.oldest) }
     }
 
-    private func readBacklog() -> EventLoopFuture<WaitingWork> {
+    private func readBacklog() -> EventLoopFuture<BacklogSummary> {
         let loop = MultiThreadedEventLoopGroup.singleton.next()
-        let result = loop.makePromise(of: WaitingWork.self)
+        let result = loop.makePromise(of: BacklogSummary.self)
         loop.scheduleTask(in: .milliseconds(ServiceContext.statisticsTimeoutMilliseconds)) {
             result.fail(CancellationError())
         }
-        context.readers.runIfActive(eventLoop: loop) { [context] () throws -> WaitingWork in
-            var backlog = WaitingWork()
+        context.readers.runIfActive(eventLoop: loop) { [context] () throws -> BacklogSummary in
+            var backlog = BacklogSummary()
             for shard in context.shards where shard.isLeader {
                 try shard.local?.machine.read { reader throws(StoreError) in try backlog.add(reader)
                 }

@@ -14,7 +14,7 @@ extension MetricSources {
             $0.nodeID = context.node.rawValue
             $0.clockNs = now
             $0.uptimeMs = UInt64(max(0, Double(SystemClock.wall().rawValue) - startedAt * 1_000))
-            $0.objections = health.objections
+            $0.notReadyReasons = health.notReadyReasons
             $0.calls = calls.ended
             $0.callsOpen = calls.open
             $0.connections = UInt64(connections())

@@ -57,7 +57,7 @@ struct MetricSources: Sendable {
         page.gauge(
             "casecluster_node_ready",
             "1 while calls may be sent here, as /readyz says; else 0.",
-            health.objections.isEmpty ? 1 : 0
+            health.notReadyReasons.isEmpty ? 1 : 0
         )
         page.gauge(
             "casecluster_node_drained",
@@ -96,12 +96,12 @@ struct MetricSources: Sendable {
         page.gauge(
             "casecluster_backup_failing",
             "1 while this node can't write entries or copies to the backup; else 0.",
-            state.backup?.problems.count { $0.node == context.node } ?? 0
+            state.backup?.problems.count { $0.nodeID == context.node } ?? 0
         )
         page.gauge(
             "casecluster_backup_drill_failed",
             "1 if the backup's last drill failed; else 0.",
-            state.backup?.drill.problem.isEmpty == false ? 1 : 0
+            state.backup?.drill.error.isEmpty == false ? 1 : 0
         )
         page.gauge(
             "casecluster_restored_not_open",
@@ -146,9 +146,9 @@ struct MetricSources: Sendable {
             state.epoch.term.rawValue
         )
         page.gauge(
-            "casecluster_night_last_finished",
+            "casecluster_archive_run_last_finished",
             "Number of the last nightly run that is finished; 0 before the first.",
-            state.nights.last { $0.finishedAt != nil }?.number ?? 0
+            state.archiveRuns.last { $0.finishedAt != nil }?.number ?? 0
         )
         page.gauge(
             "casecluster_clock_offset_seconds",

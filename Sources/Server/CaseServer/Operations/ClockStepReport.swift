@@ -27,7 +27,7 @@ struct ClockStepReport: Sendable {
             logger.error(
                 """
                 system clock jumped ahead: ignoring it until it is corrected, or until an admin \
-                accepts the jump (casectl clock accept, or the desk)
+                accepts the jump (casectl clock confirm, or the desk)
                 """,
                 metadata: ["time": "\(step.time)", "clock": "\(step.time + step.ahead)"]
             )

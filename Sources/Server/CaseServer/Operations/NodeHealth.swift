@@ -91,19 +91,19 @@ final class NodeHealth: Sendable {
     var sources: MetricSources? { known?.metrics }
 
     /// The reasons why the node is not ready for calls. Empty if it is ready.
-    var objections: [String] {
+    var notReadyReasons: [String] {
         switch phase.withLock({ $0 }) {
         case .starting:
             ["the node is starting: it is recovering its data or waiting for its cluster"]
                 + admissionProblems.withLock { $0 }
         case .stopping: ["the node is stopping"]
-        case .running(let running): running.objections
+        case .running(let running): running.notReadyReasons
         }
     }
 }
 
 extension NodeHealth.Running {
-    fileprivate var objections: [String] {
+    fileprivate var notReadyReasons: [String] {
         var objections: [String] = []
         if context.system.machine.state.drainedNode == context.node {
             objections.append("the node is drained: casectl node undrain \(context.node) ends that")

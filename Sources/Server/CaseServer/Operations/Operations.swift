@@ -37,7 +37,7 @@ final class Operations: Sendable {
                 host: host,
                 port: port,
                 connections: ConnectionTable(
-                    descriptorsMax: DescriptorShares.probes,
+                    descriptorsMax: DescriptorLimits.probes,
                     idleTimeouts: OperationsServer.idleTimeouts
                 ),
                 health: health,

@@ -71,7 +71,7 @@ final class OperationsServer: Sendable {
     private static func router(_ health: NodeHealth) -> Router<BasicRequestContext> {
         let router = Router()
         router.get("livez") { _, _ in response(Page(try await health.failures(), fine: "alive")) }
-        router.get("readyz") { _, _ in response(Page(health.objections, fine: "ready")) }
+        router.get("readyz") { _, _ in response(Page(health.notReadyReasons, fine: "ready")) }
         router.get("metrics") { _, _ in response(Page(metrics: try await health.metrics())) }
         return router
     }

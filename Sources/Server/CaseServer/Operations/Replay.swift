@@ -107,7 +107,7 @@ package enum Replay {
     }
 
     private static func apply(
-        _ entry: Entry,
+        _ entry: LogEntry,
         to store: ShardStore,
         _ trace: RowTrace
     ) throws -> Step {

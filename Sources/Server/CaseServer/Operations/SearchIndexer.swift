@@ -97,7 +97,7 @@ final class SearchIndexer: ShardListener {
     private func run() {
         // On Linux this concerns only the calling thread. A refusal leaves it at its priority.
         _ = setpriority(__priority_which_t(PRIO_PROCESS.rawValue), 0, Self.niceness)
-        var pace = IndexPace(cores: System.coreCount)
+        var pace = IndexThrottle(cores: System.coreCount)
         var (last, checkAt): (ShardID?, Int64) = (nil, 0)
         while !isStopped.load(ordering: .acquiring) {
             if Self.now >= checkAt {
@@ -126,7 +126,7 @@ final class SearchIndexer: ShardListener {
     /// Gives each index one step, beginning after the shard `last`.
     /// - Returns: the time of the next work, and whether a step left work that should follow at once.
     private func round(
-        _ pace: inout IndexPace,
+        _ pace: inout IndexThrottle,
         _ last: inout ShardID?
     ) -> (dueAt: Int64, isBehind: Bool) {
         var all = indexes

@@ -92,14 +92,14 @@ struct LaterChanges {
         for restored: SystemState
     ) -> (removals: [SystemCommand], revocations: [SystemCommand]) {
         let later = directory ?? restored
-        let customers = restored.principals.filter { $0.role == .requester }.map(\.id)
-        let tokens = customers.filter { later.principal($0) != nil }.flatMap(restored.tokens(of:))
+        let customers = restored.users.filter { $0.role == .requester }.map(\.id)
+        let tokens = customers.filter { later.user($0) != nil }.flatMap(restored.tokens(of:))
         let ended = tokens.filter {
             $0.revokedAt == nil
                 && (isDirectoryLost || later.token($0.id).map { $0.revokedAt != nil } ?? true)
         }
         return (
-            customers.filter { later.principal($0) == nil }.map { .removePrincipal($0) },
+            customers.filter { later.user($0) == nil }.map { .removeUser($0) },
             ended.map { .revokeToken($0.id) }
         )
     }
@@ -115,16 +115,16 @@ struct LaterChanges {
             let newest = later.widget(old.name)
             var widget = old
             widget.signingKey = newest?.signingKey ?? []
-            widget.definition.keyMadeAtMs = newest?.definition.keyMadeAtMs ?? 0
+            widget.definition.keyCreatedAtMs = newest?.definition.keyCreatedAtMs ?? 0
             // A removed widget comes back, but as a new one.
             let wasRemoved = newest?.generation != old.generation
             if wasRemoved { commands.append(.remove(.widget, old.name)) }
             if wasRemoved || widget != old { commands.append(.put(widget)) }
         }
-        for entry in restored.principals where entry.role == .requester {
-            guard let newest = later.principal(entry.id) else { continue }
+        for entry in restored.users where entry.role == .requester {
+            guard let newest = later.user(entry.id) else { continue }
             let limited = entry.limited(by: newest)
-            if limited != entry { commands.append(.putPrincipal(limited)) }
+            if limited != entry { commands.append(.putUser(limited)) }
         }
         return commands
     }
@@ -133,11 +133,11 @@ struct LaterChanges {
     /// lost a role, the admin permission or their address.
     func staffChanges(
         in restored: SystemState
-    ) -> (removed: [PrincipalID], limited: [DirectoryEntry]) {
+    ) -> (removed: [UserID], limited: [UserRecord]) {
         let later = directory ?? restored
-        var (removed, limited): ([PrincipalID], [DirectoryEntry]) = ([], [])
-        for entry in restored.principals where entry.role != .requester {
-            guard let newest = later.principal(entry.id) else {
+        var (removed, limited): ([UserID], [UserRecord]) = ([], [])
+        for entry in restored.users where entry.role != .requester {
+            guard let newest = later.user(entry.id) else {
                 removed.append(entry.id)
                 continue
             }
@@ -154,7 +154,7 @@ struct LaterChanges {
             let later = isDirectoryLost ? nil : (directory ?? restored).webhook(webhook.name)
             guard !webhook.isPaused else { return nil }
             if let later, !later.isPaused, later.url == webhook.url, later.secret == webhook.secret,
-                later.principal == webhook.principal, later.headerValue == webhook.headerValue
+                later.user == webhook.user, later.headerValue == webhook.headerValue
             {
                 return nil
             }

@@ -127,7 +127,7 @@ extension Restore {
             damage: outcome.damage,
             lostAttachments: shards.flatMap(\.lacking).map(\.description),
             mailboxesToSignIn: system.state.mailboxes.filter { keys.open($0.secret) == nil }.map(
-                \.address
+                \.email
             ),
             tokensEnded: !outcome.keepsTokens,
             replacedData: hadData,
@@ -141,18 +141,18 @@ extension Restore {
     /// The node issues its new token to an account of the role admin. If none is left, one is
     /// added.
     private static func staffCommands(
-        _ staff: (removed: [PrincipalID], limited: [DirectoryEntry]),
+        _ staff: (removed: [UserID], limited: [UserRecord]),
         in restored: SystemState,
         cluster: [UInt8],
         at time: Timestamp
     ) -> [StampedSystemCommand] {
         let lost = Set(staff.removed + staff.limited.filter { $0.role != .admin }.map(\.id))
-        let kept = restored.principals.first { $0.role == .admin && !lost.contains($0.id) }
-        let admin = kept?.id ?? PrincipalID("admin-\(Hex.encode(cluster.prefix(4)))")
-        let addition = SystemCommand.putPrincipal(DirectoryEntry(id: admin, role: .admin))
+        let kept = restored.users.first { $0.role == .admin && !lost.contains($0.id) }
+        let admin = kept?.id ?? UserID("admin-\(Hex.encode(cluster.prefix(4)))")
+        let addition = SystemCommand.putUser(UserRecord(id: admin, role: .admin))
         let changes =
-            staff.removed.map { SystemCommand.removePrincipal($0) }
-            + staff.limited.map { SystemCommand.putPrincipal($0) }
+            staff.removed.map { SystemCommand.removeUser($0) }
+            + staff.limited.map { SystemCommand.putUser($0) }
         let audited = changes.map {
             StampedSystemCommand(at: time, by: admin, origin: "a restore", command: $0)
         }
@@ -257,7 +257,7 @@ extension Restore {
             }
         }
         try store.close(
-            lastNight: system.lastNight?.number ?? 0,
+            lastNight: system.lastArchiveRun?.number ?? 0,
             directoryVersion: system.directoryVersion
         )
         return (target, store.state, erased, notes.map(\.caseID), before.appliedIndex == .zero)
@@ -266,7 +266,7 @@ extension Restore {
     /// Returns the command that erases or redacts. The command contains no personal data, so the
     /// salt for its hash need not be secret.
     private static func command(_ action: CaseAction, on id: CaseID, key: String) -> ShardCommand {
-        let actor = Actor(id: PrincipalID(StoreLimits.systemName), role: .supervisor)
+        let actor = Actor(id: UserID(StoreLimits.systemName), role: .supervisor)
         return .onCase(
             CaseCommand(
                 actor: actor,
@@ -275,7 +275,7 @@ extension Restore {
                 salt: Array(repeating: 0, count: CaseLimits.saltBytes)
             ),
             IdempotencyScope(
-                principal: actor.id,
+                user: actor.id,
                 method: "restore",
                 key: key,
                 requestHash: .zero
@@ -287,7 +287,7 @@ extension Restore {
     /// admin account would not be enough, because admins cannot see cases.
     private func addReader(_ cluster: [UInt8]) throws -> [SystemCommand] {
         let (reader, secret) = (
-            PrincipalID("reader-\(Hex.encode(cluster.prefix(4)))"), TokenSecret.make()
+            UserID("reader-\(Hex.encode(cluster.prefix(4)))"), TokenSecret.make()
         )
         try DataDirectory.writeDurably(
             Array((secret.text + "\n").utf8),
@@ -295,8 +295,8 @@ extension Restore {
             mode: 0o600
         )
         return [
-            .putPrincipal(DirectoryEntry(id: reader, role: .supervisor, title: "Backup")),
-            .issueToken(NewToken(id: secret.derivedID, secretHash: secret.hash, principal: reader)),
+            .putUser(UserRecord(id: reader, role: .supervisor, title: "Backup")),
+            .issueToken(NewToken(id: secret.derivedID, secretHash: secret.hash, user: reader)),
         ]
     }
 
@@ -304,9 +304,9 @@ extension Restore {
         _ payloads: [[UInt8]],
         after last: SnapshotID,
         voters: [NodeID]
-    ) -> [Entry] {
+    ) -> [LogEntry] {
         zip((last.index.rawValue + 1)..., payloads).map {
-            Entry(
+            LogEntry(
                 term: last.term.next,
                 index: LogIndex($0),
                 payload: $1,

@@ -49,7 +49,7 @@ package enum AdminTokenRecovery {
                     NewToken(
                         id: secret.derivedID,
                         secretHash: secret.hash,
-                        principal: admin,
+                        user: admin,
                         kind: .node
                     )
                 )

@@ -16,7 +16,7 @@ struct ClusterBootstrap {
     /// The polling interval of a node that waits for the bootstrap.
     static let pauseMilliseconds: Int64 = 50
     /// The first admin's name in the directory.
-    static let admin = PrincipalID("admin")
+    static let admin = UserID("admin")
 
     let parts: NodeAssembly
     let system: ReplicaHost<SystemMachine>
@@ -88,7 +88,7 @@ struct ClusterBootstrap {
             adminToken: NewToken(
                 id: TokenSecret.makeID(),
                 secretHash: secret.hash,
-                principal: Self.admin,
+                user: Self.admin,
                 kind: .node
             )
         )

@@ -62,7 +62,7 @@ package enum DataDirectoryError: Error, Equatable, Sendable, CustomStringConvert
 ///     tls/              certificates, if the node generated its own
 ///     log/              the replication log
 ///     store/            system.sqlite, shard-0000.sqlite ...
-///     store/left-0000   marks a shard that was moved off this node: see `LeftShards`
+///     store/left-0000   marks a shard that was moved off this node: see `RemovedShardMarkers`
 final class DataDirectory: Sendable {
     /// The directory format that this program reads and writes.
     static let formatVersion = 8

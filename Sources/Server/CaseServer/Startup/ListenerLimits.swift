@@ -8,7 +8,7 @@ import NIOCore
 ///
 /// Connections must never use up all descriptors, because the node could then not open a log
 /// segment or a store.
-struct DescriptorShares: Equatable, Sendable {
+struct DescriptorLimits: Equatable, Sendable {
     /// Descriptors per replica. Its store has four connections (one writer, two readers, one for
     /// checkpoints) with two files each, plus the shared-memory file.
     static let replicaMax = 9
@@ -82,7 +82,7 @@ struct ListenerLimits: Sendable {
     let calls: ConnectionTable
     let desk: ConnectionTable
 
-    init(_ shares: DescriptorShares, meters: CallMeters) {
+    init(_ shares: DescriptorLimits, meters: CallMeters) {
         let onCut: @Sendable (String, String) -> Void = { reason, address in
             meters.connectionCut(reason, address: address)
         }

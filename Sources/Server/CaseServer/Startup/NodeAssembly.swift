@@ -122,8 +122,8 @@ final class NodeAssembly: Sendable {
             hadStep: access(directory.clockStepPath, F_OK) == 0,
             machine: machine
         )
-        let shares = DescriptorShares(
-            descriptors: DescriptorShares.raiseLimit(),
+        let shares = DescriptorLimits(
+            descriptors: DescriptorLimits.raiseLimit(),
             shards: max(members.shardCount, configuration.shardCount),
             loops: configuration.loopThreads + 2 * System.coreCount
         )

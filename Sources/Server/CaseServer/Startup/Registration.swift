@@ -53,11 +53,11 @@ enum Registration {
     @discardableResult static func proposeAsAdmin(
         to system: GroupRoute<SystemMachine>,
         origin: String,
-        _ make: (PrincipalID) -> SystemCommand
-    ) async throws -> PrincipalID {
+        _ make: (UserID) -> SystemCommand
+    ) async throws -> UserID {
         while true {
             // An admin always exists, because the last one cannot be removed.
-            let admins = system.machine.state.principals.filter { $0.role == .admin }.map(\.id)
+            let admins = system.machine.state.users.filter { $0.role == .admin }.map(\.id)
             if let admin = admins.first(where: { $0 == ClusterBootstrap.admin }) ?? admins.first {
                 let command = StampedSystemCommand(
                     at: .zero,

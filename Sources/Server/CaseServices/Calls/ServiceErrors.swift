@@ -42,11 +42,11 @@ extension WireError {
     /// A stored file does not match its digest. A client gets this only if no replica could help.
     static let fileDamaged = WireError(
         code: Code.dataLoss,
-        kind: .fileDamaged,
+        kind: .attachmentDamaged,
         message: "this file is damaged, and no node that responds has a good copy"
     )
 
-    var isFileDamaged: Bool { detail.kind == ErrorKind.fileDamaged.rawValue }
+    var isFileDamaged: Bool { detail.kind == ErrorKind.attachmentDamaged.rawValue }
 
     /// The caller is no longer waiting for the response.
     static let cancelled = WireError(
@@ -108,7 +108,7 @@ extension WireError {
         case .unfitChange(let reason):
             self.init(
                 code: Code.failedPrecondition,
-                kind: .unfitChange,
+                kind: .invalidChange,
                 message: "this membership change is not possible now: \(reason)"
             )
         case .outcomeUnknown:
@@ -201,11 +201,14 @@ extension WireError {
         case .notDue(let boundary):
             (Code.failedPrecondition, .notDue, "boundary", "not before \(boundary)")
         case .wrongNight(let expected):
-            (Code.aborted, .wrongNight, "number", "night \(expected) comes next")
+            (Code.aborted, .wrongArchiveRun, "number", "night \(expected) comes next")
         case .nightRunning(let number):
-            (Code.failedPrecondition, .nightRunning, "number", "night \(number) is running")
+            (Code.failedPrecondition, .archiveRunActive, "number", "night \(number) is running")
         case .nightIncomplete(let missing):
-            (Code.failedPrecondition, .nightIncomplete, "number", "\(missing) shards are missing")
+            (
+                Code.failedPrecondition, .archiveRunIncomplete, "number",
+                "\(missing) shards are missing"
+            )
         }
     }
 }

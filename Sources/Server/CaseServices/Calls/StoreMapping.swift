@@ -5,7 +5,7 @@ import CommonMark
 import Mail
 import Primitives
 
-extension CaseEntry {
+extension Entry {
     /// Whether `text` omits part of the mail, such as its quoted history.
     var isFolded: Bool { detail("quoted_lines") != nil }
 
@@ -28,7 +28,7 @@ extension CaseEntry {
                 actor: entry.by,
                 role: entry.role,
                 isByLink: entry.isByLink,
-                isStaffOnly: entry.isStaffOnly,
+                isStaffOnly: entry.isInternal,
                 hasRaw: entry.hasRaw
             )
         )
@@ -46,7 +46,7 @@ extension CaseEntry {
     }
 }
 
-extension VerifyResponse {
+extension VerifyCaseAuditLogResponse {
     /// Builds the response from the result of verifying a case's audit chain.
     init(_ verdict: AuditVerdict, of record: CaseRecord) {
         self.init()

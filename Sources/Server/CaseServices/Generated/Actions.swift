@@ -7,15 +7,15 @@ import Primitives
 extension ExecuteRequest {
     /// The actions that `Execute` takes. The others are the system's, or steps of other calls.
     static let actionNames: Set<ActionName> = [
-        .comment,
-        .scheduleReply,
-        .sendScheduledReply,
-        .cancelScheduledReply,
+        .reply,
+        .sendLater,
+        .sendNow,
+        .cancelSend,
         .note,
         .draft,
         .requestInfo,
         .forward,
-        .submitSurvey,
+        .rate,
         .assign,
         .accept,
         .decline,
@@ -24,12 +24,12 @@ extension ExecuteRequest {
         .transferToQueue,
         .transferToAgent,
         .reassign,
-        .takeBack,
-        .helped,
+        .undoTransfer,
+        .dismissAlert,
         .park,
-        .waitForExternal,
+        .waitOnThirdParty,
         .resume,
-        .proposeSolution,
+        .resolve,
         .acceptSolution,
         .rejectSolution,
         .markRead,
@@ -56,16 +56,16 @@ extension ExecuteRequest {
     package func caseAction(directory: some DirectoryLookup) throws(RequestError) -> CaseAction {
         switch action {
         case nil: throw RequestError("action", "is required, or is not known here")
-        case .comment(let body): try body.action(directory)
-        case .scheduleReply(let body): try body.action(directory)
-        case .sendScheduledReply(let body): .sendScheduledReply(entry: body.entry)
-        case .cancelScheduledReply(let body): .cancelScheduledReply(entry: body.entry, discard: body.discard)
+        case .reply(let body): try body.action(directory)
+        case .sendLater(let body): try body.action(directory)
+        case .sendNow(let body): .sendNow(entry: body.entry)
+        case .cancelSend(let body): .cancelSend(entry: body.entry, discard: body.discard)
         case .macro(let body): try body.action(directory)
         case .note(let body): try .note(Check.required(body.text, "note.text"))
         case .draft(let body): try .draft(Check.required(body.text, "draft.text"))
         case .requestInfo(let body): try .requestInfo(question: Check.required(body.text, "request_info.text"))
         case .forward(let body): try .forward(to: Check.required(body.to, "forward.to"), text: Check.required(body.text, "forward.text"), entry: body.entry)
-        case .submitSurvey(let body): try body.action(directory)
+        case .rate(let body): try body.action(directory)
         case .assign(let body): try .assign(directory.resolve(Check.required(body.agent, "assign.agent"), "assign.agent"), reason: body.reason)
         case .accept: .accept
         case .decline(let body): .decline(reason: body.reason)
@@ -74,12 +74,12 @@ extension ExecuteRequest {
         case .transferToQueue(let body): try .transferToQueue(directory.resolve(Check.required(body.queue, "transfer_to_queue.queue"), "transfer_to_queue.queue"), reason: body.reason)
         case .transferToAgent(let body): try .transferToAgent(directory.resolve(Check.required(body.agent, "transfer_to_agent.agent"), "transfer_to_agent.agent"), reason: body.reason)
         case .reassign(let body): try .reassign(directory.resolve(Check.required(body.agent, "reassign.agent"), "reassign.agent"), reason: body.reason)
-        case .takeBack: .takeBack
-        case .helped: .helped
+        case .undoTransfer: .undoTransfer
+        case .dismissAlert: .dismissAlert
         case .park(let body): .park(reason: body.reason, until: Timestamp(unlessZero: body.untilMs))
-        case .waitForExternal(let body): try .waitForExternal(party: Check.required(body.party, "wait_for_external.party"), reason: body.reason)
+        case .waitOnThirdParty(let body): try .waitOnThirdParty(party: Check.required(body.party, "wait_on_third_party.party"), reason: body.reason)
         case .resume: .resume
-        case .proposeSolution(let body): .proposeSolution(note: body.note, message: body.message)
+        case .resolve(let body): .resolve(note: body.note, message: body.message)
         case .noReplyNeeded(let body): try body.action(directory)
         case .acceptSolution(let body): .acceptSolution(words: body.text)
         case .rejectSolution(let body): .rejectSolution(reason: body.reason)
@@ -96,11 +96,11 @@ extension ExecuteRequest {
         case .addTag(let body): try .addTag(Check.required(body.tag, "add_tag.tag"))
         case .removeTag(let body): try .removeTag(Check.required(body.tag, "remove_tag.tag"))
         case .link(let body): try body.action(directory)
-        case .markSender(let body): try .markSender(.init(address: Check.required(body.address, "mark_sender.address"), kind: body.kind))
+        case .markSender(let body): try .markSender(.init(email: Check.required(body.email, "mark_sender.email"), kind: body.kind))
         case .split(let body): try body.action(directory)
         case .merge(let body): try body.action(directory)
         case .undoMerge(let body): try body.action(directory)
-        case .review(let body): .review(.init(mark: body.mark, remarks: body.remarks))
+        case .review(let body): .review(.init(rating: body.rating, comment: body.comment))
         }
     }
 }

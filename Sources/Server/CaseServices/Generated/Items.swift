@@ -11,9 +11,9 @@ extension Trigger: PublishedItem { var message: Trigger { self } }
 
 extension DirectoryService {
     func registerServedItems(in router: inout RPCRouter) {
-        list(&router, DirectoryMethods.listSavedReplies, SavedReply.self, into: \.replies)
+        list(&router, DirectoryMethods.listSavedReplies, SavedReply.self, into: \.savedReplies)
         put(&router, DirectoryMethods.putSavedReply) { $0 }
-        remove(&router, DirectoryMethods.removeSavedReply, .reply)
+        remove(&router, DirectoryMethods.removeSavedReply, .savedReply)
         list(&router, DirectoryMethods.listFields, CustomField.self, into: \.fields)
         put(&router, DirectoryMethods.putField) { $0 }
         remove(&router, DirectoryMethods.removeField, .field)

@@ -17,7 +17,7 @@ extension Case {
         self.channelInfo = value.channelInfo
         self.createdAtMs = value.createdAt.rawValue
         self.updatedAtMs = value.updatedAt.rawValue
-        if let item = value.owner { self.owner = item.rawValue }
+        if let item = value.assignee { self.assignee = item.rawValue }
         self.queue = value.queue.rawValue
         self.team = value.team.rawValue
         self.priority = value.priority
@@ -32,14 +32,15 @@ extension Case {
         self.number = value.number
         if let item = value.lastMessage { self.lastMessage = .init(item) }
         self.isUnverified = value.isUnverified
-        if let item = value.dueAt { self.dueAtMs = item.rawValue }
+        if let item = value.nextTimerAt { self.nextTimerAtMs = item.rawValue }
         if let item = value.closedAt { self.closedAtMs = item.rawValue }
         if let item = value.archivedAt { self.archivedAtMs = item.rawValue }
         self.reopenCount = value.reopenCount
         if let item = value.firstResponseAt { self.firstResponseAtMs = item.rawValue }
         self.entryCount = value.entryCount
-        self.survey = value.survey
-        self.copies = value.copies
+        self.satisfactionRating = value.satisfactionRating
+        self.cc = value.cc
+        for item in value.alerts { self.alerts.append(.init(item)) }
         self.senders = value.senders
         self.review = value.review
         self.isSample = value.isSample
@@ -55,9 +56,9 @@ extension Mention {
     package init(_ value: MentionRecord) {
         self.init()
         self.name = value.name.rawValue
-        self.by = value.by.rawValue
+        self.author = value.author.rawValue
         self.entry = value.entry
-        self.atMs = value.at.rawValue
+        self.createdAtMs = value.createdAt.rawValue
     }
 }
 
@@ -88,7 +89,8 @@ extension LastMessage {
         self.init()
         self.text = value.text
         self.from = value.from.rawValue
-        self.atMs = value.at.rawValue
+        self.fromCustomer = value.fromCustomer
+        self.createdAtMs = value.createdAt.rawValue
     }
 }
 
@@ -103,10 +105,11 @@ extension SupervisorAlert {
 extension Receipt {
     package init(_ value: CaseReceipt) {
         self.init()
+        self.idText = value.id.description
         self.version = value.version
         self.statusIfKnown = value.status
-        if let item = value.owner { self.owner = item.rawValue }
-        self.atMs = value.at.rawValue
+        if let item = value.assignee { self.assignee = item.rawValue }
+        self.createdAtMs = value.createdAt.rawValue
         self.notMentioned = value.notMentioned
         self.number = value.number
         self.unchanged = value.unchanged
@@ -116,14 +119,14 @@ extension Receipt {
 extension Mailbox {
     package init(_ value: MailboxRecord) {
         self.init()
-        self.address = value.address
+        self.email = value.email
         self.imap = value.imap
         self.smtp = value.smtp
         self.user = value.user
         self.provider = value.provider
         self.connectedAtMs = value.connectedAt.rawValue
-        self.problem = value.problem
-        self.takesTags = value.takesTags
+        self.error = value.error
+        self.plusAddressing = value.plusAddressing
         self.smtpUser = value.smtpUser
         self.usesRelay = value.usesRelay
     }

@@ -13,7 +13,7 @@ enum ShardQuestion {
         1: GetCase.self,
         2: GetHistory.self,
         3: VerifyCase.self,
-        4: GetRawMessage.self,
+        4: GetOriginalEmail.self,
         5: ListCases.self,
         6: CountCases.self,
         8: ReadRecord.self,
@@ -23,15 +23,15 @@ enum ShardQuestion {
         10: ReadClaim.self,
         11: ReadContactLines.self,
         12: ReadLatestMail.self,
-        13: ListRefusedMails.self,
+        13: ListRejectedEmails.self,
         14: ReadFeed.self,
         15: ReadFeedBounds.self,
         16: ReadOutboundMessage.self,
-        17: ListMails.self,
+        17: ListOutbox.self,
         18: ReadDispatch.self,
         193: ReadReport.self,
         215: ReadCounted.self,
-        20: GetFile.self,
+        20: GetAttachment.self,
         21: ReadSecretKeys.self,
         22: CountHeld.self,
         82: ReadSuspendedSize.self,
@@ -60,7 +60,7 @@ enum ShardQuestion {
 extension GetCase { static let fieldNumber: UInt64 = 1 }
 extension GetHistory { static let fieldNumber: UInt64 = 2 }
 extension VerifyCase { static let fieldNumber: UInt64 = 3 }
-extension GetRawMessage { static let fieldNumber: UInt64 = 4 }
+extension GetOriginalEmail { static let fieldNumber: UInt64 = 4 }
 extension ListCases { static let fieldNumber: UInt64 = 5 }
 extension CountCases { static let fieldNumber: UInt64 = 6 }
 extension ReadRecord { static let fieldNumber: UInt64 = 8 }
@@ -70,15 +70,15 @@ extension ReadKey { static let fieldNumber: UInt64 = 9 }
 extension ReadClaim { static let fieldNumber: UInt64 = 10 }
 extension ReadContactLines { static let fieldNumber: UInt64 = 11 }
 extension ReadLatestMail { static let fieldNumber: UInt64 = 12 }
-extension ListRefusedMails { static let fieldNumber: UInt64 = 13 }
+extension ListRejectedEmails { static let fieldNumber: UInt64 = 13 }
 extension ReadFeed { static let fieldNumber: UInt64 = 14 }
 extension ReadFeedBounds { static let fieldNumber: UInt64 = 15 }
 extension ReadOutboundMessage { static let fieldNumber: UInt64 = 16 }
-extension ListMails { static let fieldNumber: UInt64 = 17 }
+extension ListOutbox { static let fieldNumber: UInt64 = 17 }
 extension ReadDispatch { static let fieldNumber: UInt64 = 18 }
 extension ReadReport { static let fieldNumber: UInt64 = 193 }
 extension ReadCounted { static let fieldNumber: UInt64 = 215 }
-extension GetFile { static let fieldNumber: UInt64 = 20 }
+extension GetAttachment { static let fieldNumber: UInt64 = 20 }
 extension ReadSecretKeys { static let fieldNumber: UInt64 = 21 }
 extension CountHeld { static let fieldNumber: UInt64 = 22 }
 extension ReadSuspendedSize { static let fieldNumber: UInt64 = 82 }
@@ -171,12 +171,12 @@ package struct GetHistory: Hashable, Sendable, ProtoMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var caller: Actor
         internal var id: CaseID
-        internal var request: HistoryRequest
+        internal var request: ListEntriesRequest
 
         internal init(
             caller: Actor,
             id: CaseID,
-            request: HistoryRequest
+            request: ListEntriesRequest
         ) {
             self.caller = caller
             self.id = id
@@ -206,7 +206,7 @@ package struct GetHistory: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.id }
         _modify { Box.makeUnique(&box); yield &box.value.id }
     }
-    package var request: HistoryRequest {
+    package var request: ListEntriesRequest {
         get { box.value.request }
         _modify { Box.makeUnique(&box); yield &box.value.request }
     }
@@ -214,7 +214,7 @@ package struct GetHistory: Hashable, Sendable, ProtoMessage, CustomReflectable {
     package init(
         caller: Actor,
         id: CaseID,
-        request: HistoryRequest
+        request: ListEntriesRequest
     ) {
         box = Box(Fields(caller: caller, id: id, request: request))
     }
@@ -229,12 +229,12 @@ package struct GetHistory: Hashable, Sendable, ProtoMessage, CustomReflectable {
 package struct VerifyCase: Hashable, Sendable, ProtoMessage {
     package var caller: Actor
     package var id: CaseID
-    package var request: VerifyRequest
+    package var request: VerifyCaseAuditLogRequest
 
     package init(
         caller: Actor,
         id: CaseID,
-        request: VerifyRequest
+        request: VerifyCaseAuditLogRequest
     ) {
         self.caller = caller
         self.id = id
@@ -254,15 +254,15 @@ package struct VerifyCase: Hashable, Sendable, ProtoMessage {
     }
 }
 
-package struct GetRawMessage: Hashable, Sendable, ProtoMessage {
+package struct GetOriginalEmail: Hashable, Sendable, ProtoMessage {
     package var caller: Actor
     package var id: CaseID
-    package var request: GetRawRequest
+    package var request: GetOriginalEmailRequest
 
     package init(
         caller: Actor,
         id: CaseID,
-        request: GetRawRequest
+        request: GetOriginalEmailRequest
     ) {
         self.caller = caller
         self.id = id
@@ -410,11 +410,11 @@ package struct ReadCustomer: Hashable, Sendable, ProtoMessage {
         }
     }
 
-    package var identities: [PrincipalID]
+    package var identities: [UserID]
     package var cases: CaseQuery?
 
     package init(
-        identities: [PrincipalID] = [],
+        identities: [UserID] = [],
         cases: CaseQuery? = nil
     ) {
         self.identities = identities
@@ -724,13 +724,13 @@ package struct SearchParts: Hashable, Sendable, ProtoMessage {
 
     /// The filters, the cursor and the page size. The terms are ignored.
     package var query: TextQuery
-    package var words: CaseWords
+    package var words: SubstringFilter
     /// The maximum number of cases to scan.
     package var textsMax: Int
 
     package init(
         query: TextQuery,
-        words: CaseWords,
+        words: SubstringFilter,
         textsMax: Int
     ) {
         self.query = query
@@ -781,7 +781,7 @@ package struct ReadHits: Hashable, Sendable, ProtoMessage {
     package var caller: Actor
     package var ids: [CaseID]
     package var terms: [SearchTerm]
-    package var words: CaseWords?
+    package var words: SubstringFilter?
     /// A case with one of these terms is left out too.
     package var excluded: [SearchTerm]
 
@@ -789,7 +789,7 @@ package struct ReadHits: Hashable, Sendable, ProtoMessage {
         caller: Actor,
         ids: [CaseID] = [],
         terms: [SearchTerm] = [],
-        words: CaseWords? = nil,
+        words: SubstringFilter? = nil,
         excluded: [SearchTerm] = []
     ) {
         self.caller = caller
@@ -1037,11 +1037,11 @@ package struct ReadKey: Hashable, Sendable, ProtoMessage {
 /// Reads the ID of the case to which the mail, chat or call with this key was added.
 package struct ReadClaim: Hashable, Sendable, ProtoMessage {
     package var key: String
-    package var channel: PrincipalID
+    package var channel: UserID
 
     package init(
         key: String = "",
-        channel: PrincipalID
+        channel: UserID
     ) {
         self.key = key
         self.channel = channel
@@ -1100,14 +1100,14 @@ package struct ReadContactLines: Hashable, Sendable, ProtoMessage {
 package struct ReadLatestMail: Hashable, Sendable, ProtoMessage {
     /// The addresses to match, in lower case. Empty matches all.
     package var addresses: [String]
-    package var requesters: [PrincipalID]
+    package var requesters: [UserID]
     /// Restricts the search to one case. Nil searches all cases.
     package var id: CaseID?
     package var since: Timestamp
 
     package init(
         addresses: [String] = [],
-        requesters: [PrincipalID] = [],
+        requesters: [UserID] = [],
         id: CaseID? = nil,
         since: Timestamp = .zero
     ) {
@@ -1141,7 +1141,7 @@ package struct ReadLatestMail: Hashable, Sendable, ProtoMessage {
 }
 
 /// Lists one shard's refused mails, for which no case was created.
-package struct ListRefusedMails: Hashable, Sendable, ProtoMessage {
+package struct ListRejectedEmails: Hashable, Sendable, ProtoMessage {
     package var limit: Int
     /// Leaves out the emails that arrived later.
     package var through: Timestamp
@@ -1277,7 +1277,7 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
         internal var forwarded: ForwardedMessage?
         internal var subject: String
         internal var history: [ForwardedMessage]
-        internal var by: PrincipalID
+        internal var by: UserID
         internal var answered: ForwardedMessage?
         internal var replies: [ForwardedMessage]
         internal var offered: [String]
@@ -1298,7 +1298,7 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
             forwarded: ForwardedMessage? = nil,
             subject: String = "",
             history: [ForwardedMessage] = [],
-            by: PrincipalID = PrincipalID(""),
+            by: UserID = UserID(""),
             answered: ForwardedMessage? = nil,
             replies: [ForwardedMessage] = [],
             offered: [String] = [],
@@ -1408,7 +1408,7 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
         get { box.value.mail }
         _modify { Box.makeUnique(&box); yield &box.value.mail }
     }
-    /// Identifies the recipient: 0 for the customer, otherwise a CC address. See `SentMail.copy`.
+    /// Identifies the recipient: 0 for the customer, otherwise a CC address. See `OutboundMessageID.copy`.
     package var copy: UInt32 {
         get { box.value.copy }
         _modify { Box.makeUnique(&box); yield &box.value.copy }
@@ -1466,7 +1466,7 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
         _modify { Box.makeUnique(&box); yield &box.value.history }
     }
     /// The author of the message.
-    package var by: PrincipalID {
+    package var by: UserID {
         get { box.value.by }
         _modify { Box.makeUnique(&box); yield &box.value.by }
     }
@@ -1506,7 +1506,7 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
         forwarded: ForwardedMessage? = nil,
         subject: String = "",
         history: [ForwardedMessage] = [],
-        by: PrincipalID = PrincipalID(""),
+        by: UserID = UserID(""),
         answered: ForwardedMessage? = nil,
         replies: [ForwardedMessage] = [],
         offered: [String] = [],
@@ -1523,7 +1523,7 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
 }
 
 /// Lists one shard's mails that await delivery.
-package struct ListMails: Hashable, Sendable, ProtoMessage {
+package struct ListOutbox: Hashable, Sendable, ProtoMessage {
     package var limit: Int
     /// The sort key of the last email of the previous page: its time, case, entry and recipient. Empty
     /// for the first page.
@@ -1550,20 +1550,20 @@ package struct ListMails: Hashable, Sendable, ProtoMessage {
 
 /// Reads a shard's cases for the dispatcher, which assigns cases to agents.
 package struct ReadDispatch: Hashable, Sendable, ProtoMessage {
-    package var place: DispatchCursor
+    package var cursor: DispatchCursor
 
     package init(
-        place: DispatchCursor
+        cursor: DispatchCursor
     ) {
-        self.place = place
+        self.cursor = cursor
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(1, self.place)
+        writer.plain(1, self.cursor)
     }
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.place = try reader.plain(1)
+        self.cursor = try reader.plain(1)
     }
 }
 
@@ -1740,24 +1740,24 @@ package struct ReadCounted: Hashable, Sendable, ProtoMessage, CustomReflectable 
 /// The statistics of one group.
 package struct StatisticsRow: Hashable, Sendable, ProtoMessage {
     package var group: StatisticsGroup
-    package var figures: CaseStatistics
+    package var statistics: CaseStatistics
 
     package init(
         group: StatisticsGroup,
-        figures: CaseStatistics
+        statistics: CaseStatistics
     ) {
         self.group = group
-        self.figures = figures
+        self.statistics = statistics
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(2, self.figures)
+        writer.plain(2, self.statistics)
         writer.plain(1, self.group)
     }
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.group = try reader.plain(1)
-        self.figures = try reader.plain(2)
+        self.statistics = try reader.plain(2)
     }
 }
 
@@ -1765,26 +1765,26 @@ package struct ForwardedMessage: Hashable, Sendable, ProtoMessage {
     /// The number of the message's history entry, or 0 if the case has no such message.
     package var entry: UInt64
     package var text: String
-    package var files: [Attachment]
+    package var attachments: [Attachment]
     /// The sanitized HTML, or empty.
     package var html: String
     /// The author's name and address. Empty if staff wrote the message.
     package var from: String
-    package var by: PrincipalID
+    package var by: UserID
     package var at: Timestamp
 
     package init(
         entry: UInt64 = 0,
         text: String = "",
-        files: [Attachment] = [],
+        attachments: [Attachment] = [],
         html: String = "",
         from: String = "",
-        by: PrincipalID = PrincipalID(""),
+        by: UserID = UserID(""),
         at: Timestamp = .zero
     ) {
         self.entry = entry
         self.text = text
-        self.files = files
+        self.attachments = attachments
         self.html = html
         self.from = from
         self.by = by
@@ -1796,7 +1796,7 @@ package struct ForwardedMessage: Hashable, Sendable, ProtoMessage {
         writer.plain(6, self.by)
         writer.plain(5, self.from)
         writer.plain(4, self.html)
-        writer.repeated(3, self.files)
+        writer.repeated(3, self.attachments)
         writer.plain(2, self.text)
         writer.plain(1, self.entry)
     }
@@ -1804,7 +1804,7 @@ package struct ForwardedMessage: Hashable, Sendable, ProtoMessage {
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.entry = try reader.plain(1)
         self.text = try reader.plain(2)
-        self.files = try reader.repeated(3)
+        self.attachments = try reader.repeated(3)
         self.html = try reader.plain(4)
         self.from = try reader.plain(5)
         self.by = try reader.plain(6)
@@ -1814,7 +1814,7 @@ package struct ForwardedMessage: Hashable, Sendable, ProtoMessage {
     package static func == (left: Self, right: Self) -> Bool {
         guard left.entry == right.entry else { return false }
         guard left.text.hasSameBytes(as: right.text) else { return false }
-        guard left.files == right.files else { return false }
+        guard left.attachments == right.attachments else { return false }
         guard left.html.hasSameBytes(as: right.html) else { return false }
         guard left.from.hasSameBytes(as: right.from) else { return false }
         guard left.by == right.by else { return false }
@@ -1824,16 +1824,16 @@ package struct ForwardedMessage: Hashable, Sendable, ProtoMessage {
 }
 
 /// Reads a chunk of a file that is attached to a history entry.
-package struct GetFile: Hashable, Sendable, ProtoMessage, CustomReflectable {
+package struct GetAttachment: Hashable, Sendable, ProtoMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var caller: Actor
         internal var id: CaseID
-        internal var request: GetFileRequest
+        internal var request: GetAttachmentRequest
 
         internal init(
             caller: Actor,
             id: CaseID,
-            request: GetFileRequest
+            request: GetAttachmentRequest
         ) {
             self.caller = caller
             self.id = id
@@ -1863,7 +1863,7 @@ package struct GetFile: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.id }
         _modify { Box.makeUnique(&box); yield &box.value.id }
     }
-    package var request: GetFileRequest {
+    package var request: GetAttachmentRequest {
         get { box.value.request }
         _modify { Box.makeUnique(&box); yield &box.value.request }
     }
@@ -1871,7 +1871,7 @@ package struct GetFile: Hashable, Sendable, ProtoMessage, CustomReflectable {
     package init(
         caller: Actor,
         id: CaseID,
-        request: GetFileRequest
+        request: GetAttachmentRequest
     ) {
         box = Box(Fields(caller: caller, id: id, request: request))
     }
@@ -1924,14 +1924,14 @@ package struct SecretKeyList: Hashable, Sendable, ProtoMessage {
 
 /// An OAuth sign-in in progress. It is encrypted and passed in the OAuth `state` parameter.
 package struct PendingSignIn: Hashable, Sendable, ProtoMessage {
-    package var admin: PrincipalID
+    package var admin: UserID
     package var request: PutMailboxRequest
     /// The PKCE code verifier (RFC 7636).
     package var verifier: String
     package var expiresAt: Timestamp
 
     package init(
-        admin: PrincipalID,
+        admin: UserID,
         request: PutMailboxRequest,
         verifier: String = "",
         expiresAt: Timestamp
@@ -2010,13 +2010,13 @@ package struct PassHint: Hashable, Sendable, ProtoMessage {
     package var outline: CaseOutline
     package var hint: ChatHint
     /// The member of staff who is typing. Nil for a hint about the visitor.
-    package var by: PrincipalID?
+    package var by: UserID?
 
     package init(
         id: CaseID,
         outline: CaseOutline,
         hint: ChatHint,
-        by: PrincipalID? = nil
+        by: UserID? = nil
     ) {
         self.id = id
         self.outline = outline
@@ -2236,7 +2236,7 @@ package struct StaffNotification: Hashable, Sendable, ProtoMessage {
         }
     }
 
-    package var recipient: PrincipalID
+    package var recipient: UserID
     package var caseID: CaseID
     package var title: String
     package var reason: StaffNotification.Reason
@@ -2247,7 +2247,7 @@ package struct StaffNotification: Hashable, Sendable, ProtoMessage {
     package var number: CaseNumber
 
     package init(
-        recipient: PrincipalID,
+        recipient: UserID,
         caseID: CaseID,
         title: String = "",
         reason: StaffNotification.Reason,

@@ -31,12 +31,12 @@ package struct SealedToken: Hashable, Sendable, ProtoMessage {
 
     package var kind: SealedToken.Kind
     /// The address that got the link, as `mailto:…`, or `visitor:` and a digest of the visitor's key.
-    package var holder: PrincipalID
+    package var holder: UserID
     package var expiresAt: Timestamp
     /// The only case that the token opens, and its customer. The token fails once the case has
     /// another. An unverified visitor's token names no customer, and ends with the live chat.
     package var caseID: CaseID?
-    package var requester: PrincipalID?
+    package var requester: UserID?
     /// A session, or the session that a sign-in link starts.
     package var session: CustomerSession?
     /// The ID of that session's cluster. A restore changes it, and so ends the sessions, because it
@@ -48,10 +48,10 @@ package struct SealedToken: Hashable, Sendable, ProtoMessage {
 
     package init(
         kind: SealedToken.Kind,
-        holder: PrincipalID,
+        holder: UserID,
         expiresAt: Timestamp,
         caseID: CaseID? = nil,
-        requester: PrincipalID? = nil,
+        requester: UserID? = nil,
         session: CustomerSession? = nil,
         cluster: [UInt8] = [],
         widget: String = "",

@@ -85,7 +85,7 @@ package struct OutgoingMail: Equatable, Sendable {
 
     /// Adds `Re:` to `subject` unless it already has a reply prefix.
     package static func reply(to subject: String) -> String {
-        MailWords.isReplySubject(subject) ? subject : "Re: \(subject)"
+        QuotePhrases.isReplySubject(subject) ? subject : "Re: \(subject)"
     }
 
     /// A header that repeats the Message-ID. It identifies the mail in delivery reports if a relay

@@ -90,7 +90,7 @@ package struct IncomingContact: Equatable, Sendable {
 
     /// The title without reply prefixes such as "Re:" and without our case ID tag.
     package var topic: String {
-        let topic = MailWords.topic(of: title)
+        let topic = QuotePhrases.topic(of: title)
         return topic.isEmpty ? title : topic
     }
 

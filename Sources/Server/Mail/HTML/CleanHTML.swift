@@ -95,7 +95,7 @@ final class CleanHTML {
         (self.attachments, self.files) = (attachments, files)
         // Leave out URLs before matching `newText` against the HTML. The plain text spells them
         // out, but the HTML's visible text does not.
-        newLetters = (newText.map { [$0, Wording.withoutMarkers($0)] } ?? []).map { text in
+        newLetters = (newText.map { [$0, TextFingerprint.withoutMarkers($0)] } ?? []).map { text in
             text.utf8.split(whereSeparator: ASCII.isBlank).filter { !Substring($0).includes("://") }
                 .joined().filter(Self.isLetter)
         }.filter { !$0.isEmpty }

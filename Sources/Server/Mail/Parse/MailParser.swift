@@ -15,7 +15,7 @@ package enum MailParser {
     /// - Throws: `.tooLarge` or `.noSender`. Retrying the same bytes fails again.
     package static func parse(
         _ bytes: [UInt8],
-        centre: MailCentre = MailCentre()
+        centre: MailSetup = MailSetup()
     ) throws(IntakeError) -> IncomingContact {
         try parseAndBlank(bytes, centre: centre).contact
     }
@@ -24,7 +24,7 @@ package enum MailParser {
     /// except its key and digest comes from those bytes. Card numbers are masked before the digest.
     private static func parseAndBlank(
         _ bytes: [UInt8],
-        centre: MailCentre
+        centre: MailSetup
     ) throws(IntakeError) -> (contact: IncomingContact, blanked: [UInt8]) {
         guard bytes.count <= IntakeLimits.mailBytesMax else {
             throw .tooLarge(bytes: bytes.count, limit: IntakeLimits.mailBytesMax)
@@ -53,7 +53,8 @@ package enum MailParser {
         let isMasked: Bool
 
         init(_ given: [UInt8], masksCardNumbers: Bool) {
-            let (masked, isComplete) = masksCardNumbers ? MailCards.masked(given) : (given, true)
+            let (masked, isComplete) =
+                masksCardNumbers ? MailCardMasker.masked(given) : (given, true)
             (bytes, digest) = (LinkSecrets.overwritten(masked), SHA256Digest(hashing: masked))
             isMasked = isComplete
         }
@@ -63,7 +64,7 @@ package enum MailParser {
     /// attachment. Any step may have been skipped once the budget is spent.
     private static func contact(
         of mail: PreparedMail,
-        _ centre: MailCentre,
+        _ centre: MailSetup,
         readsBody: Bool
     ) -> IncomingContact? {
         let bytes = mail.bytes
@@ -79,7 +80,7 @@ package enum MailParser {
             EncodedWords.decode(Array($0.prefix(IntakeLimits.headerWordBytesMax)), charset: charset)
         }
         let recipients = recipients(in: headers)
-        let returned = recipients.compactMap { SentMail.messageID(in: $0.value) }
+        let returned = recipients.compactMap { OutboundMessageID.messageID(in: $0.value) }
         if structure.isOpaque { structure.root = unread(mail, body: content) }
         // An unread mail has little to read, and must be shown even if its header spent the budget.
         var body =
@@ -99,7 +100,7 @@ package enum MailParser {
         let automatic =
             report == nil ? AutomaticMail.kind(of: headers, body: structure.root) : .bounce
 
-        // `MailCards` reads the usual encodings. This catches the rest, such as `winmail.dat`.
+        // `MailCardMasker` reads the usual encodings. This catches the rest, such as `winmail.dat`.
         var hasCardInRaw = !mail.isMasked
         func masked(_ text: String, isHTML: Bool = false) -> String {
             guard centre.masksCardNumbers else { return text }
@@ -135,14 +136,14 @@ package enum MailParser {
             further: (report?.thread ?? []) + (report?.mails ?? []) + returned,
             excluding: key
         )
-        let isReply = !references.isEmpty || MailWords.isReplySubject(title)
+        let isReply = !references.isEmpty || QuotePhrases.isReplySubject(title)
         let reply = ReplyText.newPart(
             of: fullText,
             isReply: isReply,
             // Treat mail from a web form as forwarded mail, so that its text is kept whole.
             // Otherwise the form's fields could be mistaken for quoted headers and removed.
             isForward: !isReply && from.isOnBehalf
-                || MailWords.isForwardSubject(title, text: fullText)
+                || QuotePhrases.isForwardSubject(title, text: fullText)
         )
         func withAttachedMails(_ text: String) -> String {
             let texts = [text, attachedText].filter { !TextHygiene.isBlank($0) }
@@ -158,7 +159,7 @@ package enum MailParser {
             sender: author,
             origin: from.origin,
             recipients: recipients,
-            copies: MailCopies.addresses(
+            copies: CcRecipients.addresses(
                 in: headers,
                 sender: from.sender.address.value,
                 centre: centre
@@ -187,7 +188,8 @@ package enum MailParser {
             files: body.files
         )
         if centre.isOwnDomain(of: from.origin.from) {
-            contact.origin?.addressees = MailCopies.addressees(in: headers, charset: charset).map {
+            contact.origin?.addressees = CcRecipients.addressees(in: headers, charset: charset).map
+            {
                 SenderReader.sender(name: masked($0.name), address: $0.address)
             }
         }
@@ -224,7 +226,7 @@ package enum MailParser {
     /// - Throws: the same errors as `parse(_:centre:)`.
     package static func parse(
         _ bytes: [UInt8],
-        centre: MailCentre,
+        centre: MailSetup,
         keptBytesMax: Int
     ) throws(IntakeError) -> (contact: IncomingContact, kept: [UInt8]) {
         var (contact, blanked) = try parseAndBlank(bytes, centre: centre)

@@ -149,12 +149,12 @@ struct ReportContent {
     var returnsMailOfOurs: Bool {
         returnsMail
             && fields("message-id").compactMap(MailThreading.messageID)
-                .contains { SentMail(messageID: $0) != nil }
+                .contains { OutboundMessageID(messageID: $0) != nil }
     }
 
     /// The Message-IDs of our own mails that appear in the report's text.
     var mailsOfOurs: [String] {
-        tokens.filter { $0.contains("@") && SentMail(messageID: $0) != nil }
+        tokens.filter { $0.contains("@") && OutboundMessageID(messageID: $0) != nil }
     }
 
     var outcome: MailReport.Outcome {

@@ -190,11 +190,12 @@ struct BodyText {
         }
         var chosen = Content(joining: [plain, page])
         if !plain.text.isEmpty, !page.text.isEmpty {
-            let wording = Wording(page.text)
-            switch Wording(plain.text).relation(to: wording) {
+            let wording = TextFingerprint(page.text)
+            switch TextFingerprint(plain.text).relation(to: wording) {
             case .same:
                 // Show the HTML only if that hides nothing of the plain text.
-                let isCovered = Wording(Wording.withoutMarkers(plain.text)).isContained(in: wording)
+                let isCovered = TextFingerprint(TextFingerprint.withoutMarkers(plain.text))
+                    .isContained(in: wording)
                 chosen = Content(text: plain.text, pieces: isCovered ? page.pieces : plain.pieces)
             case .stub: chosen = page
             case .other: break

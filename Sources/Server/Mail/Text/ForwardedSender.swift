@@ -15,15 +15,15 @@ package struct ForwardedSender: Equatable, Sendable {
 
     /// Finds the first quoted header block whose sender is not in the help desk's domains. Returns
     /// nil if there is none, or if neither `subject` nor `text` says that the mail is a forward.
-    package init?(subject: String, text: String, centre: MailCentre) {
+    package init?(subject: String, text: String, centre: MailSetup) {
         let lines = text.utf8.prefix(Self.searchedBytesMax).split(separator: UInt8(ascii: "\n"))
             .filter { $0.count <= Self.lineBytesMax }
             .map { String(decoding: $0, as: UTF8.self).drop { $0 == ">" || $0 == " " } }
         guard
             lines.contains(where: History.isForwarded)
-                || MailWords.isForwardSubject(subject, text: lines.joined(separator: "\n"))
+                || QuotePhrases.isForwardSubject(subject, text: lines.joined(separator: "\n"))
         else { return nil }
-        let fields = lines.map(MailWords.field)
+        let fields = lines.map(QuotePhrases.field)
         for index in lines.indices where fields[index] == .from {
             let block = lines.indices.dropFirst(index + 1).prefix(Self.blockLines)
             let from = Self.value(of: lines[index])

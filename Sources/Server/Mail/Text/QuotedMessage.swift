@@ -51,7 +51,7 @@ extension IncomingContact {
     /// The cases whose tags a reply quotes, newest email first. They find the case if the sender's
     /// mail program drops the References header. Like `caseIDHint`, they prove nothing.
     package var quotedCaseIDs: [CaseID] {
-        guard channel == .email, MailWords.isReplySubject(title) else { return [] }
+        guard channel == .email, QuotePhrases.isReplySubject(title) else { return [] }
         var found: [CaseID] = []
         for line in fullText.utf8.split(separator: 10)
         where line.count <= Self.tagLineBytesMax && line.contains(UInt8(ascii: "[")) {

@@ -81,15 +81,15 @@ enum ReplyText {
         // Do not remove the quoted mail if the text outside it is blank, refers to the quote, or is
         // only a signature such as "Sent from my phone". The sender probably typed their answer
         // inside the quote.
-        let isRest = TextHygiene.isBlank(reply) || MailWords.isDevice(reply)
-        return isRest || MailWords.pointsBelow(reply) ? text : reply
+        let isRest = TextHygiene.isBlank(reply) || QuotePhrases.isDevice(reply)
+        return isRest || QuotePhrases.pointsBelow(reply) ? text : reply
     }
 
     /// Whether the line at `index` is quoted with `>`. A `>` is not a quote mark if it is the
     /// closing bracket of an `<address>` that began on the previous line.
     private static func isQuoted(at index: Int, in lines: [Substring]) -> Bool {
         guard isQuoted(lines[index]) else { return false }
-        guard index > 0, !isQuoted(lines[index - 1]), MailWords.endsWithColon(lines[index]),
+        guard index > 0, !isQuoted(lines[index - 1]), QuotePhrases.endsWithColon(lines[index]),
             let open = lines[index - 1].lastIndex(of: "<")
         else { return true }
         return lines[index - 1][open...].contains(">")
@@ -125,13 +125,13 @@ enum History {
         // Keep a mail that the sender pasted on purpose, after an introduction such as "This is
         // what the bank wrote:".
         let lead = lines[..<index].last { !TextHygiene.isBlank($0) }
-        return lead.map { MailWords.endsWithColon($0) && $0.split(separator: " ").count > 2 }
+        return lead.map { QuotePhrases.endsWithColon($0) && $0.split(separator: " ").count > 2 }
             != true
     }
 
     /// Matches `-----Original Message-----`, with or without the dashes.
     static func isSeparator(_ line: Substring) -> Bool {
-        MailWords.originalMessage.contains(label(of: line))
+        QuotePhrases.originalMessage.contains(label(of: line))
     }
 
     /// Matches `---------- Forwarded message ----------` and `Begin forwarded message:`, optionally
@@ -139,15 +139,15 @@ enum History {
     static func isForwarded(_ line: Substring) -> Bool {
         let trimmed = TextHygiene.trimmed(line)
         guard trimmed.utf8.count >= 10,
-            trimmed.first.map(isMark) == true || MailWords.endsWithColon(trimmed)
+            trimmed.first.map(isMark) == true || QuotePhrases.endsWithColon(trimmed)
         else { return false }
         // Some programs write the marker in two languages: `--- Preposlaná správa --- Forwarded
         // Message ---`.
         return label(of: trimmed).split(separator: "--").contains { piece in
             let words = String(TextHygiene.trimmed(piece.drop { $0 == "-" }))
-            return MailWords.forwardedMessage.contains(words)
+            return QuotePhrases.forwardedMessage.contains(words)
                 || words.indices.contains {
-                    words[$0] == " " && MailWords.forwardedMessage.contains(String(words[..<$0]))
+                    words[$0] == " " && QuotePhrases.forwardedMessage.contains(String(words[..<$0]))
                 }
         }
     }
@@ -174,12 +174,12 @@ enum History {
     /// A travel itinerary also has From, To and Date. To exclude it, the block must also have a
     /// subject, a mail address, or a horizontal rule above it.
     private static func isHeaderBlock(at index: Int, in lines: [Substring]) -> Bool {
-        guard MailWords.field(of: lines[index]) != nil else { return false }
+        guard QuotePhrases.field(of: lines[index]) != nil else { return false }
         let block = lines[index...].prefix(9)
-        let fields = Set(block.compactMap(MailWords.field))
+        let fields = Set(block.compactMap(QuotePhrases.field))
         guard fields.contains(.from), fields.subtracting([.copy]).count >= 3 else { return false }
         return fields.contains(.subject)
-            || block.contains { MailWords.field(of: $0) != nil && $0.contains("@") }
+            || block.contains { QuotePhrases.field(of: $0) != nil && $0.contains("@") }
             || lines[..<index].last(where: { !TextHygiene.isBlank($0) }).map(ReplyText.isRule)
                 == true
     }
@@ -193,24 +193,24 @@ enum Attribution {
     /// works for any language, and is safe because a quote is known to follow.
     static func length(atEndOf lines: ArraySlice<Substring>) -> Int {
         guard let last = lines.lastIndex(where: { !TextHygiene.isBlank($0) }),
-            lines.endIndex - last <= 3, MailWords.endsWithColon(lines[last])
+            lines.endIndex - last <= 3, QuotePhrases.endsWithColon(lines[last])
         else { return 0 }
         let first = max(lines.startIndex, last - IntakeLimits.attributionLinesMax + 1)
         for start in (first...last).reversed() {
             guard !TextHygiene.isBlank(lines[start]), start == last || !endsSentence(lines[start])
             else { break }
-            let opens = MailWords.opensAttribution(lines[start])
+            let opens = QuotePhrases.opensAttribution(lines[start])
             guard hasDate(lines[start]) || opens && hasTime(lines[start]) else { continue }
             guard start > first else { return last - start + 1 }
             let above = lines[start - 1]
             let isWrapped =
                 !endsSentence(above, mayAbbreviate: hasDate(above))
                 && (!opens || !hasDate(lines[start]) && hasDate(above))
-                && (MailWords.opensAttribution(above) || hasMailbox(above)
+                && (QuotePhrases.opensAttribution(above) || hasMailbox(above)
                     || TextHygiene.trimmed(above).hasSuffix("<"))
             return last - start + (isWrapped ? 2 : 1)
         }
-        return lines[last].contains("@") || MailWords.saysWrote(lines[last]) ? 1 : 0
+        return lines[last].contains("@") || QuotePhrases.saysWrote(lines[last]) ? 1 : 0
     }
 
     /// Whether an attribution ("On ..., Anna wrote:") starts at `index` and introduces a quote
@@ -218,7 +218,7 @@ enum Attribution {
     /// verb or a time of day.
     static func begins(at index: Int, in lines: [Substring]) -> Bool {
         let line = lines[index]
-        guard MailWords.opensAttribution(line) || hasMailbox(line) || hasDate(line) else {
+        guard QuotePhrases.opensAttribution(line) || hasMailbox(line) || hasDate(line) else {
             return false
         }
         var joined = ""
@@ -226,9 +226,9 @@ enum Attribution {
         {
             guard !TextHygiene.isBlank(next), next.utf8.count <= 500 else { return false }
             joined += " " + TextHygiene.trimmed(next)
-            guard MailWords.endsWithColon(joined) else { continue }
-            guard hasDate(joined[...]), hasMailbox(joined[...]) || MailWords.isAOL(joined),
-                MailWords.saysWrote(joined) || hasTime(joined[...])
+            guard QuotePhrases.endsWithColon(joined) else { continue }
+            guard hasDate(joined[...]), hasMailbox(joined[...]) || QuotePhrases.isAOL(joined),
+                QuotePhrases.saysWrote(joined) || hasTime(joined[...])
             else { return false }
             let following = lines[(index + offset + 1)...].first { !TextHygiene.isBlank($0) }
             // Return false if the quote is marked with `>`, because the sender may have written a
@@ -241,7 +241,7 @@ enum Attribution {
     /// Matches `---- On Mon, 2 Mar 2026 Anna <anna@example.com> wrote ----`. The dashes must
     /// already be removed from `label`.
     static func isFramed(_ label: String) -> Bool {
-        hasMailbox(label[...]) && MailWords.saysWrote(label)
+        hasMailbox(label[...]) && QuotePhrases.saysWrote(label)
     }
 
     /// Whether `line` ends a sentence. The dot of a short abbreviation such as Swedish `kl.` does

@@ -4,9 +4,9 @@ import Foundation
 /// The checks that run on the whole cluster after all faults are removed, regardless of the
 /// workloads.
 struct FinalChecks: Sendable {
-    let stage: Stage
+    let stage: BenchDirectory
 
-    init(_ stage: Stage) { self.stage = stage }
+    init(_ stage: BenchDirectory) { self.stage = stage }
 
     func violations() async throws -> [Violation] {
         let unequal = try await replicas()
@@ -86,7 +86,7 @@ struct FinalChecks: Sendable {
         var violations: [Violation] = []
         for found in cases {
             let answer = try await stage.insist("the chain of \(found.id)") {
-                try await client.cases.verify(found.id)
+                try await client.cases.verifyAuditLog(found.id)
             }
             guard !answer.valid else { continue }
             violations.append(

@@ -9,8 +9,8 @@ struct LifecycleModel: SequentialModel {
     typealias Step = Operation<CaseInput, Output>
 
     enum Output: Hashable, Sendable {
-        case accepted(version: UInt64, status: CaseStatus, owner: PrincipalID?)
-        /// A refusal with its error kind, such as `wrong-status` or `not-owner`.
+        case accepted(version: UInt64, status: CaseStatus, assignee: UserID?)
+        /// A refusal with its error kind, such as `wrong-status` or `not-assignee`.
         case refused(String)
         case seen(CaseView)
     }
@@ -29,11 +29,11 @@ struct LifecycleModel: SequentialModel {
         switch output {
         case nil: return rules.next(state, input, nil)
         case .seen(let view): return rules.next(state, input, .seen(view))
-        case .accepted(let version, let status, let owner):
+        case .accepted(let version, let status, let assignee):
             return rules.next(
                 state,
                 input,
-                .accepted(version: version, status: status, owner: owner)
+                .accepted(version: version, status: status, assignee: assignee)
             )
         case .refused(let kind):
             guard let refusal = rules.refusal(state, input), WireError(refusal).detail.kind == kind

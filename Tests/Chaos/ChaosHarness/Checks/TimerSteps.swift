@@ -6,15 +6,15 @@ import HistoryChecker
 /// may have happened at any time after `from`.
 enum TimerSteps {
     static func steps(_ entries: [ClientEntry], from: Int64) -> [LifecycleModel.Step] {
-        var owner: PrincipalID?
+        var assignee: UserID?
         var steps: [LifecycleModel.Step] = []
         for entry in entries {
-            if entry.kind == .assignment, entry.field == "owner" {
-                owner = entry.newValue.isEmpty ? nil : PrincipalID(entry.newValue)
+            if entry.kind == .assignment, entry.field == "assignee" {
+                assignee = entry.newValue.isEmpty ? nil : UserID(entry.newValue)
             }
             guard entry.role == .system, let (input, status) = moves[entry.action] else { continue }
             var step = LifecycleModel.Step(unknown: input, from: from)
-            step.output = .accepted(version: entry.version, status: status, owner: owner)
+            step.output = .accepted(version: entry.version, status: status, assignee: assignee)
             steps.append(step)
         }
         return steps

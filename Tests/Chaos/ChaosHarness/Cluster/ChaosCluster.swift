@@ -206,7 +206,7 @@ final class ChaosCluster: Sendable {
             endpoints: alone ? [all[first]] : turned,
             security: site.needsTLS ? .tls(roots: authorityPath) : .plaintext,
             token: token,
-            deadline: Stage.deadline,
+            deadline: BenchDirectory.deadline,
             attemptDeadline: .milliseconds(1_500),
             followsLeaders: !alone
         )

@@ -61,7 +61,7 @@ package struct ChaosRun: Sendable {
         let nodes = options.nodes == 1 ? "1 node" : "\(options.nodes) nodes"
         progress("\(nodes) on \(cluster.site.summary); \(faults)")
         let tokens = try await People.invite(cluster)
-        let stage = Stage(cluster, journal, seed: options.seed, tokens: tokens)
+        let stage = BenchDirectory(cluster, journal, seed: options.seed, tokens: tokens)
         var workloads = options.workloads.map { ($0.rawValue, $0.make(options)) }
         if let named = options.namedPlan {
             workloads.append(("comments", try await NamedPlanRun(named, stage)))
@@ -125,7 +125,7 @@ package struct ChaosRun: Sendable {
     }
 
     /// The highest term of the system group that any node knows.
-    private func systemTerm(_ stage: Stage) async throws -> Term {
+    private func systemTerm(_ stage: BenchDirectory) async throws -> Term {
         var highest: UInt64 = 0
         for slot in stage.cluster.slots {
             let admin = try stage.client("admin", first: slot.index, alone: true)
@@ -137,16 +137,16 @@ package struct ChaosRun: Sendable {
         return Term(highest)
     }
 
-    private func lastNight(_ stage: Stage) async throws -> Night? {
+    private func lastNight(_ stage: BenchDirectory) async throws -> ArchiveRun? {
         let admin = try stage.client("admin")
         return try await stage.insist("the nights") {
-            try await admin.cluster.nights(pageSize: 1).nights.first
+            try await admin.cluster.listArchiveRuns(pageSize: 1).runs.first
         }
     }
 
     /// Waits for a whole later run of the nightly job, which carries the coordinator's epoch to every
     /// shard.
-    private func awaitNight(after number: UInt64, _ stage: Stage) async throws {
+    private func awaitNight(after number: UInt64, _ stage: BenchDirectory) async throws {
         let end = ContinuousClock.now + FinalChecks.levelLimit
         while ContinuousClock.now < end {
             if let last = try await lastNight(stage), last.number > number, last.finished { return }

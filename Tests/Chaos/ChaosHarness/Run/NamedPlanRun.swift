@@ -6,8 +6,8 @@ import ProcessSupport
 /// Performs the steps of a named plan under comment load, and checks what each step guarantees.
 struct NamedPlanRun: Workload {
     let plan: NamedPlan
-    private let stage: Stage
-    private let load: CommentLoad
+    private let stage: BenchDirectory
+    private let load: ReplyLoad
     /// The limit on a shard's silence, or nil if this run only reports it.
     private let silenceMax: Duration?
     private var cluster: ChaosCluster { stage.cluster }
@@ -20,7 +20,7 @@ struct NamedPlanRun: Workload {
     static let pauseLasts = Duration.seconds(10)
 
     /// Starts the load.
-    init(_ plan: NamedPlan, _ stage: Stage) async throws {
+    init(_ plan: NamedPlan, _ stage: BenchDirectory) async throws {
         self.plan = plan
         self.stage = stage
         silenceMax = stage.cluster.options.isForRelease ? plan.silenceMax : nil
@@ -31,7 +31,7 @@ struct NamedPlanRun: Workload {
             $0.attemptDeadline = .seconds(plan.nodes == 1 ? 20 : 1)
             if isStrict { $0.retry.attemptsMax = 3 }
         }
-        load = try await CommentLoad(client, workers: NamedPlan.writers, shards: NamedPlan.shards) {
+        load = try await ReplyLoad(client, workers: NamedPlan.writers, shards: NamedPlan.shards) {
             [journal = stage.journal] latency, error in
             journal.called(
                 from: journal.now - Int64(latency / .microseconds(1)),
@@ -41,7 +41,7 @@ struct NamedPlanRun: Workload {
         }
     }
 
-    func run(_ stage: Stage) async throws {
+    func run(_ stage: BenchDirectory) async throws {
         journal.faultsBegin()
         defer { journal.faultsEnd() }
         do {
@@ -55,7 +55,7 @@ struct NamedPlanRun: Workload {
         await load.stop()
     }
 
-    func check(_ stage: Stage) async throws -> [Violation] {
+    func check(_ stage: BenchDirectory) async throws -> [Violation] {
         let problems = try await load.audit()
         await load.client.shutdown()
         return problems.map {
@@ -212,7 +212,7 @@ struct NamedPlanRun: Workload {
         }
     }
 
-    private func read(_ worker: CommentLoad.Worker, with client: CaseClient) async throws {
+    private func read(_ worker: ReplyLoad.Worker, with client: CaseClient) async throws {
         // A node that has just resumed rejects all callers until it hears from the coordinator.
         let found = try await stage.insist("case \(worker.caseID)", attemptsMax: 600) {
             try await client.cases.get(worker.caseID)

@@ -20,29 +20,29 @@ final class AppendLoad: Workload {
     private let book = Locked(Book())
     private let changing = Turn()
 
-    func prepare(_ stage: Stage) async throws { try await renew(stage, from: "") }
+    func prepare(_ stage: BenchDirectory) async throws { try await renew(stage, from: "") }
 
-    private func renew(_ stage: Stage, from old: String) async throws {
+    private func renew(_ stage: BenchDirectory, from old: String) async throws {
         try await changing.alone {
             guard book.withLock({ $0.current }) == old else { return }
             let client = try stage.client("sven")
             let outcome = await stage.write { try await client.cases.create(.entered("a list")) }
             guard case .done(let receipt) = outcome else { return }
             book.withLock { book in
-                (book.current, book.count) = (receipt.caseIDText, 0)
-                book.order.append(receipt.caseIDText)
+                (book.current, book.count) = (receipt.idText, 0)
+                book.order.append(receipt.idText)
             }
         }
     }
 
-    func run(_ stage: Stage) async throws {
+    func run(_ stage: BenchDirectory) async throws {
         try await withThrowingDiscardingTaskGroup { group in
             for number in 0..<Self.writers { group.addTask { try await self.write(stage, number) } }
             group.addTask { try await self.poll(stage) }
         }
     }
 
-    private func write(_ stage: Stage, _ worker: Int) async throws {
+    private func write(_ stage: BenchDirectory, _ worker: Int) async throws {
         let client = try stage.client("sven", first: worker)
         var number = 0
         while !stage.isOver {
@@ -59,7 +59,7 @@ final class AppendLoad: Workload {
     }
 
     private func append(
-        _ stage: Stage,
+        _ stage: BenchDirectory,
         _ client: CaseClient,
         _ id: String,
         _ text: String
@@ -70,7 +70,7 @@ final class AppendLoad: Workload {
         loop: while true {
             let outcome = await stage.write {
                 try await client.cases.execute(
-                    .comment(text),
+                    .reply(text),
                     on: CaseID(checking: id),
                     options: CaseCallOptions(idempotencyKey: text)
                 )
@@ -102,7 +102,7 @@ final class AppendLoad: Workload {
         }
     }
 
-    private func poll(_ stage: Stage) async throws {
+    private func poll(_ stage: BenchDirectory) async throws {
         var turn = 0
         while !stage.isOver {
             let client = try stage.client("sven", first: turn, alone: true)
@@ -110,7 +110,7 @@ final class AppendLoad: Workload {
             let id = book.withLock { $0.current }
             let from = stage.journal.now
             let page = await stage.read {
-                try await client.cases.history(CaseID(checking: id), pageSize: Self.pageSize)
+                try await client.cases.listEntries(CaseID(checking: id), pageSize: Self.pageSize)
             }
             if let page {
                 let read = AppendHistory.Read(
@@ -124,17 +124,17 @@ final class AppendLoad: Workload {
         }
     }
 
-    private static func comments(_ entries: [CaseEntry]) -> [(text: String, version: UInt64)] {
-        entries.filter { $0.kind == .comment }.map { ($0.text, $0.version) }
+    private static func comments(_ entries: [Entry]) -> [(text: String, version: UInt64)] {
+        entries.filter { $0.kind == .reply }.map { ($0.text, $0.version) }
     }
 
-    func check(_ stage: Stage) async throws -> [Violation] {
+    func check(_ stage: BenchDirectory) async throws -> [Violation] {
         let client = try stage.client("sven")
         let book = book.withLock { $0 }
         var violations: [Violation] = []
         for id in book.order {
             let page = try await stage.insist("case \(id)") {
-                try await client.cases.history(CaseID(checking: id), pageSize: Self.pageSize)
+                try await client.cases.listEntries(CaseID(checking: id), pageSize: Self.pageSize)
             }
             violations += (book.histories[id] ?? AppendHistory())
                 .violations(of: id, final: Self.comments(page.entries))

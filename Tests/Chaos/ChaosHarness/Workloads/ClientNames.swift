@@ -5,6 +5,6 @@ import CaseClient
 // name.
 
 typealias ClientAction = CaseOperation
-typealias ClientEntry = CaseEntry
+typealias ClientEntry = Entry
 typealias ClientReceipt = Receipt
 typealias ClientRecord = Case

@@ -26,7 +26,7 @@ final class CreateLoad: Workload {
 
     private var isDone: Bool { goal > 0 && acknowledged.withLock { $0 } >= goal }
 
-    func run(_ stage: Stage) async throws {
+    func run(_ stage: BenchDirectory) async throws {
         try await withThrowingDiscardingTaskGroup { group in
             for number in 0..<(goal > 0 ? Self.busyWorkers : Self.workers) {
                 group.addTask { try await self.work(stage, number) }
@@ -34,7 +34,7 @@ final class CreateLoad: Workload {
         }
     }
 
-    private func work(_ stage: Stage, _ worker: Int) async throws {
+    private func work(_ stage: BenchDirectory, _ worker: Int) async throws {
         var random = stage.random("creator \(worker)")
         var own: [SetHistory.Creation] = []
         let client = try stage.client(People.supervisor, first: worker)
@@ -67,7 +67,7 @@ final class CreateLoad: Workload {
     /// should give up: this attempt definitely failed, and no earlier one got a response.
     @discardableResult
     private func send(
-        _ stage: Stage,
+        _ stage: BenchDirectory,
         _ client: CaseClient,
         _ creation: inout SetHistory.Creation
     ) async -> Bool {
@@ -79,7 +79,7 @@ final class CreateLoad: Workload {
         switch outcome {
         case .done(let receipt):
             if creation.answers.isEmpty { acknowledged.withLock { $0 += 1 } }
-            creation.answers.append("\(receipt.caseID) \(receipt.number)")
+            creation.answers.append("\(receipt.id) \(receipt.number)")
             reportChange(stage, creation)
         case .refused(let error): creation.answers.append("refused: \(error.kindName)")
         case .unknown: break
@@ -90,7 +90,7 @@ final class CreateLoad: Workload {
 
     /// Reports a violation if a repeated request got a different response than the first time. It
     /// is reported immediately, so that a run with `stopsAtViolation` can end early.
-    private func reportChange(_ stage: Stage, _ creation: SetHistory.Creation) {
+    private func reportChange(_ stage: BenchDirectory, _ creation: SetHistory.Creation) {
         guard let first = creation.answers.first, creation.answers.last != first else { return }
         stage.journal.violated(
             Violation(
@@ -102,7 +102,7 @@ final class CreateLoad: Workload {
         )
     }
 
-    func check(_ stage: Stage) async throws -> [Violation] {
+    func check(_ stage: BenchDirectory) async throws -> [Violation] {
         var final: [String: [String]] = [:]
         for found in try await stage.allCases(tag: Self.tag) {
             final[found.title, default: []].append("\(found.id) \(found.number)")

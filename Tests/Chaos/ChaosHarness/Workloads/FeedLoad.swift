@@ -27,7 +27,7 @@ final class FeedLoad: Workload {
     static let followers = ["the stayer", "the leaver"]
 
     /// Subscribes before the load starts, so that no event is missed.
-    func prepare(_ stage: Stage) async throws {
+    func prepare(_ stage: BenchDirectory) async throws {
         for (position, name) in Self.followers.enumerated() {
             let client = try stage.client(People.supervisor, first: position + 1)
             let task = Task { await self.follow(stage, client, name, leaves: position == 1) }
@@ -35,12 +35,12 @@ final class FeedLoad: Workload {
         }
     }
 
-    func run(_ stage: Stage) async throws {
+    func run(_ stage: BenchDirectory) async throws {
         while !stage.isOver { await stage.cluster.pause(ChaosCluster.pollInterval) }
     }
 
     private func follow(
-        _ stage: Stage,
+        _ stage: BenchDirectory,
         _ client: CaseClient,
         _ name: String,
         leaves: Bool
@@ -82,17 +82,17 @@ final class FeedLoad: Workload {
     }
 
     private func note(_ event: WatchEvent, _ name: String) {
-        guard !event.gone, !event.heartbeat else { return }
+        guard !event.removed, !event.heartbeat else { return }
         book.withLock { book in
             book.seen[name, default: FeedHistory()].events.append(
-                FeedHistory.Event(caseID: event.caseIDText, version: event.version)
+                FeedHistory.Event(caseID: event.idText, version: event.version)
             )
-            let known = book.latest[name]?[event.caseIDText] ?? 0
-            book.latest[name, default: [:]][event.caseIDText] = max(known, event.version)
+            let known = book.latest[name]?[event.idText] ?? 0
+            book.latest[name, default: [:]][event.idText] = max(known, event.version)
         }
     }
 
-    func check(_ stage: Stage) async throws -> [Violation] {
+    func check(_ stage: BenchDirectory) async throws -> [Violation] {
         let clock = ContinuousClock()
         let end = clock.now + Self.finishLimit
         var final: [String: UInt64] = [:]
@@ -119,7 +119,7 @@ final class FeedLoad: Workload {
         }
     }
 
-    private func versions(_ stage: Stage) async throws -> [String: UInt64] {
+    private func versions(_ stage: BenchDirectory) async throws -> [String: UInt64] {
         var versions: [String: UInt64] = [:]
         for found in try await stage.allCases() { versions[found.idText] = found.version }
         return versions

@@ -8,17 +8,20 @@ typealias Deed = (who: String, asClient: ClientAction, asModel: CaseAction)
 /// Generates random actions for all roles, including actions that the user is not permitted to
 /// perform.
 enum LifecycleDraw {
-    static let teams = [TeamID(Stage.team)]
-    static let queue = QueueFacts(id: QueueID(Stage.queue), team: TeamID(Stage.team))
+    static let teams = [TeamID(BenchDirectory.team)]
+    static let queue = QueueRef(
+        id: QueueID(BenchDirectory.queue),
+        team: TeamID(BenchDirectory.team)
+    )
 
     /// Returns the actor as a node would build it from the directory.
     static func actor(_ name: String) -> Actor {
-        let id = PrincipalID(name)
+        let id = UserID(name)
         if People.requesters.contains(name) {
             return Actor(
                 id: id,
                 role: .requester,
-                aliases: [PrincipalID("mailto:\(name)@example.com")]
+                aliases: [UserID("mailto:\(name)@example.com")]
             )
         }
         if name == People.robot {
@@ -28,8 +31,8 @@ enum LifecycleDraw {
         return Actor(id: id, role: role, teams: teams)
     }
 
-    private static func agent(_ name: String) -> AgentFacts {
-        AgentFacts(id: PrincipalID(name), role: .agent, teams: teams)
+    private static func agent(_ name: String) -> AgentInfo {
+        AgentInfo(id: UserID(name), role: .agent, teams: teams)
     }
 
     /// Returns the next random action.
@@ -40,12 +43,12 @@ enum LifecycleDraw {
         let boss = People.supervisor
         let staff = Int.random(in: 0..<5, using: &random) == 0 ? boss : agent
         let requester = People.requesters[0]
-        let mark = Stage.staffMark
+        let mark = BenchDirectory.staffMark
         let secret = "\(mark) \(words)"
         return switch Int.random(in: 0..<100, using: &random) {
         case 0..<12:
-            (requester, .comment(words), comment(words))
-        case 12..<22: (staff, .comment(words), comment(words))
+            (requester, .reply(words), comment(words))
+        case 12..<22: (staff, .reply(words), comment(words))
         case 22..<30: (staff, .note(secret), .note(secret))
         case 30..<31:
             (People.robot, .note(secret), .note(secret))
@@ -71,8 +74,8 @@ enum LifecycleDraw {
         case 73..<77: (staff, .resume, .resume)
         case 77..<86:
             (
-                staff, .proposeSolution(note: mark, message: words),
-                .proposeSolution(note: mark, message: words)
+                staff, .resolve(note: mark, message: words),
+                .resolve(note: mark, message: words)
             )
         case 86..<90:
             (requester, .rejectSolution(reason: words), .rejectSolution(reason: words))
@@ -80,7 +83,7 @@ enum LifecycleDraw {
             (staff, .reopen(reason: mark), .reopen(reason: mark))
         case 93..<96:
             // This customer did not open the case, so the comment must always be refused.
-            (People.requesters[1], .comment(words), comment(words))
+            (People.requesters[1], .reply(words), comment(words))
         case 96..<98:
             (staff, .close(notes: mark), .close(notes: mark))
         default: (staff, .addTag("blue"), .addTag("blue"))
@@ -88,6 +91,6 @@ enum LifecycleDraw {
     }
 
     private static func comment(_ text: String) -> CaseAction {
-        .comment(CaseMessage(text: text))
+        .reply(CaseMessage(text: text))
     }
 }

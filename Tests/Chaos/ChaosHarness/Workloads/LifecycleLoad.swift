@@ -24,9 +24,9 @@ final class LifecycleLoad: Workload {
     private let shown = Locked(0)
     private let changing = Turn()
 
-    func prepare(_ stage: Stage) async throws { try await renew(stage, from: nil) }
+    func prepare(_ stage: BenchDirectory) async throws { try await renew(stage, from: nil) }
 
-    private func renew(_ stage: Stage, from old: CaseID?) async throws {
+    private func renew(_ stage: BenchDirectory, from old: CaseID?) async throws {
         try await changing.alone {
             guard book.withLock({ $0.current }) == old else { return }
             let name = People.requesters[0]
@@ -38,10 +38,10 @@ final class LifecycleLoad: Workload {
                 )
             }
             guard case .done(let receipt) = outcome else { return }
-            let id = receipt.caseID
+            let id = receipt.id
             let new = NewCase(
                 title: "a life",
-                requester: Requester(principal: PrincipalID(name)),
+                requester: Requester(identity: UserID(name)),
                 channel: .api,
                 firstMessage: CaseMessage(text: "it began"),
                 queue: LifecycleDraw.queue
@@ -81,7 +81,7 @@ final class LifecycleLoad: Workload {
         .accepted(
             version: receipt.version,
             status: try status(receipt.statusIfKnown),
-            owner: receipt.owner.isEmpty ? nil : PrincipalID(receipt.owner)
+            assignee: receipt.assignee.isEmpty ? nil : UserID(receipt.assignee)
         )
     }
 
@@ -90,7 +90,7 @@ final class LifecycleLoad: Workload {
         return wire
     }
 
-    func run(_ stage: Stage) async throws {
+    func run(_ stage: BenchDirectory) async throws {
         try await withThrowingDiscardingTaskGroup { group in
             for number in 0..<Self.workers { group.addTask { try await self.work(stage, number) } }
             group.addTask { try await self.poll(stage) }
@@ -98,7 +98,7 @@ final class LifecycleLoad: Workload {
         }
     }
 
-    private func work(_ stage: Stage, _ worker: Int) async throws {
+    private func work(_ stage: BenchDirectory, _ worker: Int) async throws {
         var random = stage.random("lifecycle \(worker)")
         var number = 0
         while !stage.isOver {
@@ -120,7 +120,7 @@ final class LifecycleLoad: Workload {
     }
 
     private func act(
-        _ stage: Stage,
+        _ stage: BenchDirectory,
         _ worker: Int,
         _ deed: Deed,
         on id: CaseID,
@@ -156,7 +156,7 @@ final class LifecycleLoad: Workload {
     }
 
     /// Reads the current case as a supervisor, through each node in turn.
-    private func poll(_ stage: Stage) async throws {
+    private func poll(_ stage: BenchDirectory) async throws {
         var turn = 0
         while !stage.isOver {
             let client = try stage.client(People.supervisor, first: turn, alone: true)
@@ -178,7 +178,7 @@ final class LifecycleLoad: Workload {
         CaseView(
             version: found.version,
             status: try status(found.statusIfKnown),
-            owner: found.owner.isEmpty ? nil : PrincipalID(found.owner),
+            assignee: found.assignee.isEmpty ? nil : UserID(found.assignee),
             title: found.title,
             entryCount: found.entryCount
         )
@@ -187,7 +187,7 @@ final class LifecycleLoad: Workload {
     // MARK: The requester's view
 
     /// Reads the case and its history as the requester, and checks that no staff-only text leaks.
-    private func spy(_ stage: Stage) async throws {
+    private func spy(_ stage: BenchDirectory) async throws {
         var turn = 0
         while !stage.isOver {
             let client = try stage.client(People.requesters[0], first: turn)
@@ -195,7 +195,7 @@ final class LifecycleLoad: Workload {
             if let id = book.withLock({ $0.current })?.description {
                 let found = await stage.read { try await client.cases.get(CaseID(checking: id)) }
                 let page = await stage.read {
-                    try await client.cases.history(CaseID(checking: id), pageSize: 500)
+                    try await client.cases.listEntries(CaseID(checking: id), pageSize: 500)
                 }
                 var texts = (page?.entries ?? []).map { String(describing: $0) }
                 if let found { texts.append(String(describing: found)) }
@@ -205,8 +205,8 @@ final class LifecycleLoad: Workload {
         }
     }
 
-    private func judge(_ stage: Stage, _ id: String, _ texts: [String]) {
-        let leaks = Secrecy.violations(of: id, texts, mark: Stage.staffMark)
+    private func judge(_ stage: BenchDirectory, _ id: String, _ texts: [String]) {
+        let leaks = Secrecy.violations(of: id, texts, mark: BenchDirectory.staffMark)
         shown.withLock { $0 += texts.count }
         // Report only the first leak, because a long run would repeat it many times.
         guard let first = leaks.first,
@@ -217,7 +217,7 @@ final class LifecycleLoad: Workload {
 
     // MARK: The end
 
-    func check(_ stage: Stage) async throws -> [Violation] {
+    func check(_ stage: BenchDirectory) async throws -> [Violation] {
         let book = book.withLock { $0 }
         var violations: [Violation] = []
         for id in book.order {

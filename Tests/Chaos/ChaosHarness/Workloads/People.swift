@@ -25,8 +25,8 @@ enum People {
         let admin = try cluster.client(token: cluster.adminToken) { $0.deadline = .seconds(20) }
         var tokens = ["admin": cluster.adminToken]
         for person in all {
-            tokens[person.name] = try await admin.add(person.name, person.role) { principal in
-                if person.role == .agent { principal.maximum = 1_000 }
+            tokens[person.name] = try await admin.add(person.name, person.role) { user in
+                if person.role == .agent { user.caseLimit = 1_000 }
             }
         }
         // Require a skill that no agent has, so that cases are assigned only by the workloads,
@@ -40,7 +40,7 @@ enum People {
         try await admin.cluster.setSetting("requester-budget", to: "1000000")
         // A named plan has no timers, and measures the cluster without the nightly job.
         if cluster.options.namedPlan == nil {
-            try await admin.cluster.setSetting("night", to: "every 5s")
+            try await admin.cluster.setSetting("archive-time", to: "every 5s")
         }
         await admin.shutdown()
         for name in agents {

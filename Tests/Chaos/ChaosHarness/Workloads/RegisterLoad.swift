@@ -9,17 +9,17 @@ final class RegisterLoad: Workload {
     /// shards, so a fault on any node probably hits the leader of at least one register.
     private let registers = (0..<6).map { Register($0) }
 
-    func prepare(_ stage: Stage) async throws {
+    func prepare(_ stage: BenchDirectory) async throws {
         for register in registers { try await register.renew(stage, from: "") }
     }
 
-    func run(_ stage: Stage) async throws {
+    func run(_ stage: BenchDirectory) async throws {
         try await withThrowingDiscardingTaskGroup { group in
             for register in registers { group.addTask { try await register.run(stage) } }
         }
     }
 
-    func check(_ stage: Stage) async throws -> [Violation] {
+    func check(_ stage: BenchDirectory) async throws -> [Violation] {
         var violations: [Violation] = []
         for register in registers { violations += try await register.check(stage) }
         return violations
@@ -76,7 +76,7 @@ private final class Register: Sendable {
 
     /// Switches the workload from the case `old` to a newly created case, unless another worker has
     /// already done so.
-    func renew(_ stage: Stage, from old: String) async throws {
+    func renew(_ stage: BenchDirectory, from old: String) async throws {
         try await changing.alone {
             guard book.withLock({ $0.current }) == old else { return }
             let client = try stage.client("sven")
@@ -87,9 +87,9 @@ private final class Register: Sendable {
             // Otherwise it is checked when its last call ends.
             defer { leave(stage, old) }
             book.withLock { book in
-                book.current = receipt.caseIDText
-                book.order.append(receipt.caseIDText)
-                book.starts[receipt.caseIDText] = RegisterModel.State(
+                book.current = receipt.idText
+                book.order.append(receipt.idText)
+                book.starts[receipt.idText] = RegisterModel.State(
                     version: receipt.version,
                     value: title
                 )
@@ -97,7 +97,7 @@ private final class Register: Sendable {
         }
     }
 
-    func run(_ stage: Stage) async throws {
+    func run(_ stage: BenchDirectory) async throws {
         try await withThrowingDiscardingTaskGroup { group in
             for slot in stage.cluster.slots.indices {
                 group.addTask { try await self.write(stage, slot) }
@@ -110,7 +110,7 @@ private final class Register: Sendable {
     ///
     /// If all writers connected to the leader, isolating that leader would block them all. The test
     /// needs writes to reach the new leader while the old one still believes that it leads.
-    private func write(_ stage: Stage, _ slot: Int) async throws {
+    private func write(_ stage: BenchDirectory, _ slot: Int) async throws {
         var random = stage.random("register \(number) writer \(slot)")
         var (known, version, count) = ("", UInt64(1), 0)
         let clients = try Self.clients(stage, slot)
@@ -143,7 +143,7 @@ private final class Register: Sendable {
     /// Performs one compare-and-set. Returns the case's version afterwards, or nil if it is
     /// unknown.
     private func set(
-        _ stage: Stage,
+        _ stage: BenchDirectory,
         _ client: CaseClient,
         _ id: String,
         _ expected: UInt64,
@@ -181,7 +181,7 @@ private final class Register: Sendable {
         }
     }
 
-    private func see(_ stage: Stage, _ client: CaseClient, _ id: String) async -> UInt64? {
+    private func see(_ stage: BenchDirectory, _ client: CaseClient, _ id: String) async -> UInt64? {
         begin(id)
         defer { end(stage, id) }
         let from = stage.journal.now
@@ -204,7 +204,7 @@ private final class Register: Sendable {
 
     /// Runs a reader that is pinned to one node, even if that node is isolated or paused. A paused
     /// node therefore has a read waiting when it resumes.
-    private func poll(_ stage: Stage, _ slot: Int) async throws {
+    private func poll(_ stage: BenchDirectory, _ slot: Int) async throws {
         var random = stage.random("register \(number) reader \(slot)")
         let clients = try Self.clients(stage, slot)
         while !stage.isOver {
@@ -217,13 +217,13 @@ private final class Register: Sendable {
 
     /// Returns one client for each call timeout in `patiences`. All of them connect only to the
     /// node at `slot`.
-    private static func clients(_ stage: Stage, _ slot: Int) throws -> [CaseClient] {
+    private static func clients(_ stage: BenchDirectory, _ slot: Int) throws -> [CaseClient] {
         try timeouts.map { timeout in
             try stage.client("sven", first: slot, alone: true, deadline: timeout)
         }
     }
 
-    private func leave(_ stage: Stage, _ id: String) {
+    private func leave(_ stage: BenchDirectory, _ id: String) {
         guard !id.isEmpty else { return }
         begin(id)
         end(stage, id)
@@ -235,7 +235,7 @@ private final class Register: Sendable {
 
     /// Records the end of a call. If it was the last call on a case that is no longer in use,
     /// checks that case's history now, to report violations early.
-    private func end(_ stage: Stage, _ id: String) {
+    private func end(_ stage: BenchDirectory, _ id: String) {
         let left: ([RegisterModel.Step], RegisterModel.State)? = book.withLock { book in
             book.open[id, default: 0] -= 1
             guard id != book.current, book.open[id] == 0, let start = book.starts[id],
@@ -254,7 +254,7 @@ private final class Register: Sendable {
         book.withLock { $0.histories[id, default: []].append(step) }
     }
 
-    func check(_ stage: Stage) async throws -> [Violation] {
+    func check(_ stage: BenchDirectory) async throws -> [Violation] {
         let client = try stage.client("sven")
         let book = book.withLock { $0 }
         var violations: [Violation] = []

@@ -3,7 +3,7 @@ import Primitives
 import ProcessSupport
 
 /// The state shared by all workloads: users, clients, the journal and the stop flag.
-final class Stage: Sendable {
+final class BenchDirectory: Sendable {
     let cluster: ChaosCluster
     let journal: Journal
     let seed: UInt64
@@ -148,10 +148,10 @@ final class Stage: Sendable {
     }
 
     /// Reads a case's history. Use this after all faults are removed.
-    func history(of id: String) async throws -> [CaseEntry] {
+    func history(of id: String) async throws -> [Entry] {
         let client = try client(People.supervisor)
         return try await insist("case \(id)") {
-            try await client.cases.history(CaseID(checking: id), pageSize: 500)
+            try await client.cases.listEntries(CaseID(checking: id), pageSize: 500)
         }
         .entries
     }
@@ -164,15 +164,15 @@ final class Stage: Sendable {
 /// A pattern of client calls, together with a check of their results.
 protocol Workload: Sendable {
     /// Sets up the workload before fault injection begins.
-    func prepare(_ stage: Stage) async throws
+    func prepare(_ stage: BenchDirectory) async throws
     /// Generates load until `stage.isOver` is true.
-    func run(_ stage: Stage) async throws
+    func run(_ stage: BenchDirectory) async throws
     /// Queries the healed cluster and compares the results with the recorded history.
-    func check(_ stage: Stage) async throws -> [Violation]
+    func check(_ stage: BenchDirectory) async throws -> [Violation]
     /// A summary of the workload's activity, for the report.
     var summary: String { get }
 }
 
 extension Workload {
-    func prepare(_ stage: Stage) async throws {}
+    func prepare(_ stage: BenchDirectory) async throws {}
 }

@@ -17,14 +17,14 @@ final class TimerLoad: Workload {
 
     private let cases = Locked<[String: TimerHistory]>([:])
 
-    func run(_ stage: Stage) async throws {
+    func run(_ stage: BenchDirectory) async throws {
         try await withThrowingDiscardingTaskGroup { group in
             for number in 0..<Self.workers { group.addTask { try await self.work(stage, number) } }
             group.addTask { try await self.poll(stage) }
         }
     }
 
-    private func work(_ stage: Stage, _ worker: Int) async throws {
+    private func work(_ stage: BenchDirectory, _ worker: Int) async throws {
         var random = stage.random("timers \(worker)")
         let requester = try stage.client(People.requesters[worker % 2], first: worker)
         let agent = try stage.client(People.agents[worker % 2], first: worker)
@@ -37,7 +37,7 @@ final class TimerLoad: Workload {
 
     /// Creates a case and resolves it. Abandons the case if a step is not confirmed.
     private func one(
-        _ stage: Stage,
+        _ stage: BenchDirectory,
         _ requester: CaseClient,
         _ agent: CaseClient,
         isRejected: Bool
@@ -48,14 +48,17 @@ final class TimerLoad: Workload {
             )
         }
         guard case .done(let receipt) = made else { return }
-        let id = receipt.caseIDText
+        let id = receipt.idText
         func act(_ client: CaseClient, _ action: CaseOperation) async -> Receipt? {
             let outcome = await stage.write {
                 try await client.cases.execute(action, on: CaseID(checking: id))
             }
             if case .done(let receipt) = outcome { return receipt } else { return nil }
         }
-        let solution = CaseOperation.proposeSolution(note: Stage.staffMark, message: "restarted it")
+        let solution = CaseOperation.resolve(
+            note: BenchDirectory.staffMark,
+            message: "restarted it"
+        )
         guard await act(agent, .assignToMe) != nil else { return }
         if isRejected {
             guard await act(agent, solution) != nil,
@@ -66,7 +69,7 @@ final class TimerLoad: Workload {
         guard let resolved = await act(agent, solution) else { return }
         cases.withLock {
             $0[id] = TimerHistory(
-                resolvedAt: resolved.atMs,
+                resolvedAt: resolved.createdAtMs,
                 resolveBegan: began,
                 window: Timing.reopenWindowMilliseconds
             )
@@ -75,7 +78,7 @@ final class TimerLoad: Workload {
 
     /// Polls resolved cases and records, by the harness's own clock, when each is first seen
     /// closed.
-    private func poll(_ stage: Stage) async throws {
+    private func poll(_ stage: BenchDirectory) async throws {
         let client = try stage.client(People.supervisor)
         while !stage.isOver {
             let newest = cases.withLock { cases in
@@ -93,19 +96,23 @@ final class TimerLoad: Workload {
         }
     }
 
-    func check(_ stage: Stage) async throws -> [Violation] {
+    func check(_ stage: BenchDirectory) async throws -> [Violation] {
         let clock = ContinuousClock()
         let end = clock.now + Self.finishLimit
         var violations: [Violation] = []
         for (id, history) in cases.withLock({ $0 }).sorted(by: { $0.key < $1.key }) {
-            var entries: [CaseEntry] = []
+            var entries: [Entry] = []
             repeat {
                 entries = try await stage.history(of: id)
                 if entries.contains(where: { $0.action == "archive" }) { break }
                 await stage.cluster.pause(ChaosCluster.pollInterval)
             } while clock.now < end
             let moves = entries.filter { !$0.action.isEmpty }.map {
-                TimerHistory.Move(action: $0.action, at: $0.atMs, isSystem: $0.role == .system)
+                TimerHistory.Move(
+                    action: $0.action,
+                    at: $0.createdAtMs,
+                    isSystem: $0.role == .system
+                )
             }
             stage.journal.count(.closedByTimer, moves.count { $0.action == "close_by_timer" })
             stage.journal.count(.archived, moves.count { $0.action == "archive" })

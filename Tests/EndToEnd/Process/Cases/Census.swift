@@ -25,8 +25,8 @@ struct Census: Equatable, Sendable {
         precondition(cases.insert(caseID).inserted, "\(caseID) was listed twice")
         for try await entry in client.cases.entries(of: caseID) {
             entries += 1
-            guard entry.hasRaw else { continue }
-            let bytes = try await client.cases.raw(caseID, entry: entry.number)
+            guard entry.hasOriginalEmail else { continue }
+            let bytes = try await client.cases.originalEmail(caseID, entry: entry.number)
             raws[Raw(caseID: caseID, bytes: bytes), default: 0] += 1
         }
     }

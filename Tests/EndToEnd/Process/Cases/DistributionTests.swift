@@ -19,7 +19,7 @@ struct DistributionTests {
 
     private func agent(_ number: Int, _ nodes: LocalCluster) async throws -> CaseClient {
         let token = try await nodes.admin().add("agent-\(number)", .agent) {
-            $0.maximum = UInt32(Self.maximum)
+            $0.caseLimit = UInt32(Self.maximum)
         }
         return try nodes.client(token: token)
     }
@@ -29,7 +29,7 @@ struct DistributionTests {
     }
 
     private static let inHand = ListRequest.with {
-        $0.owner = "me"
+        $0.assignee = "me"
         $0.statuses = [.assigned, .open]
     }
 
@@ -37,7 +37,7 @@ struct DistributionTests {
         let nodes = try await LocalCluster(["--shards", "8"])
         let boss = try await nodes.enrol("sam", .supervisor)
         var made: [CaseID] = []
-        for number in 0..<Self.cases { made.append(try await Self.make(number, boss).caseID) }
+        for number in 0..<Self.cases { made.append(try await Self.make(number, boss).id) }
         let done = Locked(0)
         let kills = Locked<[Date]>([])
         try await withThrowingTaskGroup(of: Void.self) { group in
@@ -61,13 +61,13 @@ struct DistributionTests {
         let live = ListRequest.with { $0.statuses = [.new, .escalated, .assigned, .open] }
         #expect(try await boss.cases.count([live]) == [0])
         // Poll, because the coordinator learns with a short delay that the last cases were closed.
-        var board = try await boss.directory.board()
-        while !board.lines.isEmpty || board.agents.contains(where: { $0.inHand > 0 }) {
+        var board = try await boss.directory.dashboard()
+        while !board.queues.isEmpty || board.agents.contains(where: { $0.activeCases > 0 }) {
             try await Task.sleep(for: Self.pace)
-            board = try await boss.directory.board()
+            board = try await boss.directory.dashboard()
         }
         #expect(board.agents.count == Self.agents + 1)
-        var entries: [CaseEntry] = []
+        var entries: [Entry] = []
         for caseID in made {
             for try await entry in boss.cases.entries(of: caseID) { entries.append(entry) }
         }
@@ -101,7 +101,7 @@ struct DistributionTests {
     /// Returns the longest time, in milliseconds, that an agent had free capacity while cases
     /// waited. It is computed from the case histories.
     private static func waits(
-        _ entries: [CaseEntry],
+        _ entries: [Entry],
         kills: [Date]
     ) -> (steady: Int64, killed: Int64) {
         let kills = kills.map { Int64($0.timeIntervalSince1970 * 1_000) }
@@ -109,23 +109,24 @@ struct DistributionTests {
         var inHand: [String: Int] = [:]
         var freeSince: [String: Int64] = [:]
         var longest = (steady: Int64(0), killed: Int64(0))
-        for entry in entries.sorted(by: { $0.atMs < $1.atMs }) where waiting > 0 {
-            if entry.field == "owner", !entry.newValue.isEmpty {
+        for entry in entries.sorted(by: { $0.createdAtMs < $1.createdAtMs }) where waiting > 0 {
+            if entry.field == "assignee", !entry.newValue.isEmpty {
                 waiting -= 1
                 inHand[entry.newValue, default: 0] += 1
                 if let since = freeSince[entry.newValue] {
-                    let isKilled = kills.contains { since - 1_000 < $0 && $0 < entry.atMs }
-                    let wait = entry.atMs - since
+                    let isKilled = kills.contains { since - 1_000 < $0 && $0 < entry.createdAtMs }
+                    let wait = entry.createdAtMs - since
                     if isKilled {
                         longest.killed = max(longest.killed, wait)
                     } else {
                         longest.steady = max(longest.steady, wait)
                     }
                 }
-                freeSince[entry.newValue] = inHand[entry.newValue] == maximum ? nil : entry.atMs
+                freeSince[entry.newValue] =
+                    inHand[entry.newValue] == maximum ? nil : entry.createdAtMs
             } else if entry.field == "status", entry.newValue == "closed" {
                 inHand[entry.author.id, default: 0] -= 1
-                freeSince[entry.author.id] = freeSince[entry.author.id] ?? entry.atMs
+                freeSince[entry.author.id] = freeSince[entry.author.id] ?? entry.createdAtMs
             }
         }
         return longest
@@ -138,16 +139,16 @@ struct DistributionTests {
         let (one, other) = (try await agent(1, nodes), try await agent(2, nodes))
         for number in 0..<Self.claims {
             let made = try await Self.make(number, one)
-            async let first = refusal { try await one.cases.execute(.assignToMe, on: made.caseID) }
+            async let first = refusal { try await one.cases.execute(.assignToMe, on: made.id) }
             async let second = refusal {
-                try await other.cases.execute(.assignToMe, on: made.caseID)
+                try await other.cases.execute(.assignToMe, on: made.id)
             }
             let refusals = [await first, await second]
             let reasons = refusals.compactMap { $0?.kind }
             #expect(reasons == [.wrongStatus], "\(reasons)")
-            let owner = try await one.cases.get(made.caseID).owner
-            let holder = owner == "agent-1" ? one : other
-            try await holder.cases.execute(.close(notes: "Helped."), on: made.caseID)
+            let assignee = try await one.cases.get(made.id).assignee
+            let holder = assignee == "agent-1" ? one : other
+            try await holder.cases.execute(.close(notes: "Helped."), on: made.id)
         }
         // The refused claims used up no capacity: each agent can still take cases up to exactly
         // their limit.
@@ -155,12 +156,12 @@ struct DistributionTests {
             for number in 0..<Self.maximum {
                 try await client.cases.execute(
                     .assignToMe,
-                    on: try await Self.make(number, client).caseID
+                    on: try await Self.make(number, client).id
                 )
             }
             let last = try await Self.make(Self.maximum, client)
             let refused = await refusal {
-                try await client.cases.execute(.assignToMe, on: last.caseID)
+                try await client.cases.execute(.assignToMe, on: last.id)
             }
             #expect(refused?.kind == .overLimit)
         }

@@ -31,10 +31,10 @@ struct ErasureTests {
             "About my glioblastoma",
             "What can be done?"
         )
-        let id = try #require(try await intake.intake.submit(.mail(email)).caseID)
+        let id = try #require(try await intake.intake.submit(.email(email)).id)
         try await supervisor.cases.execute(.note("born in 1961"), on: id)
         let other = Self.mail("Ann <ann@example.net>", "At home", Self.kept)
-        let keptID = try #require(try await intake.intake.submit(.mail(other)).caseID)
+        let keptID = try #require(try await intake.intake.submit(.email(other)).id)
         for node in nodes.ids {
             try await until {
                 try Self.words.allSatisfy { try !nodes.files(at: node, with: [$0]).isEmpty }
@@ -48,8 +48,8 @@ struct ErasureTests {
         try await untilGone(from: 3, nodes)
 
         let left = try await supervisor.cases.get(id)
-        #expect(left.status == .deleted && left.title.isEmpty && left.requester.address.isEmpty)
-        #expect(try await supervisor.cases.verify(id).valid)
+        #expect(left.status == .deleted && left.title.isEmpty && left.requester.email.isEmpty)
+        #expect(try await supervisor.cases.verifyAuditLog(id).valid)
         #expect(try await supervisor.cases.get(keptID).lastMessage?.text == Self.kept)
         try await nodes.stopAll()
     }

@@ -34,7 +34,7 @@ struct IntakeProcessTests {
     private func submit(_ mails: [[UInt8]], _ client: CaseClient) async throws -> [Outcome] {
         try await inParallel(mails.count, inFlight: Self.atATime) { position in
             do throws(CaseClientError) {
-                return .success(try await client.intake.submit(.mail(mails[position])))
+                return .success(try await client.intake.submit(.email(mails[position])))
             } catch {
                 return .failure(error)
             }
@@ -47,13 +47,13 @@ struct IntakeProcessTests {
             var first: [String: SubmitResponse] = [:]
             var expected: [Census.Raw: Int] = [:]
             for mail in mails {
-                let receipt = try await scene.intake.intake.submit(.mail(mail.bytes))
+                let receipt = try await scene.intake.intake.submit(.email(mail.bytes))
                 #expect(!receipt.duplicate, "\(mail.name)")
                 #expect(receipt.outcome != nil, "\(mail.name)")
                 first[mail.name] = receipt
                 // A delivery report for a mail that this cluster did not send belongs to no case.
-                guard receipt.outcome != .refused else { continue }
-                let id = try #require(receipt.caseID)
+                guard receipt.outcome != .rejected else { continue }
+                let id = try #require(receipt.id)
                 expected[Census.Raw(caseID: id, bytes: mail.bytes), default: 0] += 1
             }
             let before = try await Census.take(scene.supervisor)
@@ -67,7 +67,7 @@ struct IntakeProcessTests {
                 ) {
                     let receipt = try outcome.get()
                     #expect(receipt.duplicate, "\(mail.name) SEED=\(seed)")
-                    #expect(receipt.caseID == first[mail.name]?.caseID, "\(mail.name) SEED=\(seed)")
+                    #expect(receipt.id == first[mail.name]?.id, "\(mail.name) SEED=\(seed)")
                 }
             }
             let after = try await Census.take(scene.supervisor)
@@ -94,7 +94,7 @@ struct IntakeProcessTests {
                 let receipt = try outcome.get()
                 guard !receipt.duplicate else { continue }
                 taken[mail.name, default: 0] += 1
-                if receipt.outcome == .refused { refused += 1 }
+                if receipt.outcome == .rejected { refused += 1 }
             }
             #expect(taken == Dictionary(uniqueKeysWithValues: mails.map { ($0.name, 1) }))
             let census = try await Census.take(scene.supervisor)
@@ -137,9 +137,9 @@ struct IntakeProcessTests {
                     #expect(cut.count < cut.mail.headerEnd, "\(context): the header was whole")
                 case .success(let receipt):
                     #expect(cut.count > cut.mail.senderStart, "\(context): a sender out of nothing")
-                    homes[cut.mail.name, default: []].insert(receipt.caseIDText)
-                    guard !receipt.duplicate, receipt.outcome != .refused else { continue }
-                    let id = try #require(receipt.caseID)
+                    homes[cut.mail.name, default: []].insert(receipt.idText)
+                    guard !receipt.duplicate, receipt.outcome != .rejected else { continue }
+                    let id = try #require(receipt.id)
                     expected[Census.Raw(caseID: id, bytes: cut.bytes), default: 0] += 1
                 }
             }
@@ -148,9 +148,9 @@ struct IntakeProcessTests {
             #expect(census.raws == expected, "SEED=\(seed)")
             for (cut, outcome) in zip(cuts, outcomes) {
                 guard case .success(let receipt) = outcome, receipt.duplicate,
-                    receipt.outcome != .refused
+                    receipt.outcome != .rejected
                 else { continue }
-                let isKept = expected.keys.contains { $0.caseID == receipt.caseID }
+                let isKept = expected.keys.contains { $0.caseID == receipt.id }
                 #expect(isKept, "\(cut.mail.name) cut at \(cut.count) is a duplicate of nothing")
             }
             print(
@@ -175,13 +175,13 @@ struct IntakeProcessTests {
             }
             let most = SubmitRequest.Contact.bytesMax
             let longest = mail(4 << 20)
-            let receipt = try await scene.intake.intake.submit(.mail(longest))
+            let receipt = try await scene.intake.intake.submit(.email(longest))
             let census = try await Census.take(scene.supervisor)
-            let id = try #require(receipt.caseID)
+            let id = try #require(receipt.id)
             let isWhole = census.raws == [Census.Raw(caseID: id, bytes: longest): 1]
             #expect(isWhole)
             let tooLarge = await refusal {
-                try await scene.intake.intake.submit(.mail(mail(most + 1)))
+                try await scene.intake.intake.submit(.email(mail(most + 1)))
             }
             #expect(tooLarge?.kind == .tooLong && tooLarge?.field == "mail")
             #expect(tooLarge?.code == .invalidArgument && tooLarge?.attempts == 1)
@@ -191,7 +191,7 @@ struct IntakeProcessTests {
             )
             // A mail far above the message size limit is rejected without being read.
             let error = await refusal {
-                try await scene.intake.intake.submit(.mail(mail(most * 2)))
+                try await scene.intake.intake.submit(.email(mail(most * 2)))
             }
             #expect(error?.code == .resourceExhausted && error?.attempts == 1)
             #expect(error?.message.contains("limit") == true, "\(String(describing: error))")

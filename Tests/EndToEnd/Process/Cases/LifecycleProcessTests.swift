@@ -16,7 +16,7 @@ struct LifecycleProcessTests {
 
     private func begin(night: String = "every 1s") async throws -> Cast {
         let cast = try await Cast(.init(["--shards", "4", "--checkpoint-entries", "16"]))
-        try await cast.admin.cluster.setSetting("night", to: night)
+        try await cast.admin.cluster.setSetting("archive-time", to: night)
         return cast
     }
 
@@ -33,7 +33,7 @@ struct LifecycleProcessTests {
         try await cast.restartNode()
         try await script.repeatAll()
         // The repeated commands left no trace in the case.
-        #expect(try await cast.supervisor.cases.verify(long).valid)
+        #expect(try await cast.supervisor.cases.verifyAuditLog(long).valid)
         print("lifecycle: \(script.count) commands of \(kinds.count) kinds, each sent four times")
         try await noRequesterSeesWhatStaffWrite(cast)
         try await cast.node.stop()
@@ -48,7 +48,7 @@ struct LifecycleProcessTests {
         let accepted = try await script.act(anna, .accept, on: id, to: .open)
         // Park the case for three seconds, so that the next calls finish before it resumes, even on
         // a slow machine.
-        let soon = accepted.atMs + 3_000
+        let soon = accepted.createdAtMs + 3_000
         try await script.act(
             anna,
             .park(reason: mark, until: .init(milliseconds: soon)),
@@ -56,19 +56,19 @@ struct LifecycleProcessTests {
             to: .parked
         )
         let resumed = try await events(of: id, until: .open, version: 4, by: sven).last
-        #expect(resumed?.action == "resume" && (resumed?.atMs ?? 0) >= soon)
+        #expect(resumed?.action == "resume" && (resumed?.createdAtMs ?? 0) >= soon)
         try await script.act(anna, .requestInfo("which door?"), on: id, to: .pending)
-        try await script.act(kim, .comment("the front door"), on: id, to: .open)
-        let wait = CaseOperation.waitForExternal(party: "smith@example.com", reason: mark)
+        try await script.act(kim, .reply("the front door"), on: id, to: .open)
+        let wait = CaseOperation.waitOnThirdParty(party: "smith@example.com", reason: mark)
         try await script.act(anna, wait, on: id, to: .pending)
         try await script.act(anna, .resume, on: id, to: .open)
         let escalate = CaseOperation.escalate(to: .supervisor, reason: mark, summary: mark)
         try await script.act(anna, escalate, on: id, to: .escalated)
         try await script.act(sven, .assignToMe, on: id, to: .open)
         try await script.act(sven, .reassign(to: "anna", reason: mark), on: id, to: .assigned)
-        try await script.act(anna, .comment("I am on it", keepOpen: true), on: id, to: .open)
-        try await script.act(anna, .comment("Does it squeak?"), on: id, to: .pending)
-        let solution = CaseOperation.proposeSolution(note: mark, message: "oiled")
+        try await script.act(anna, .reply("I am on it", keepOpen: true), on: id, to: .open)
+        try await script.act(anna, .reply("Does it squeak?"), on: id, to: .pending)
+        let solution = CaseOperation.resolve(note: mark, message: "oiled")
         try await script.act(anna, solution, on: id, to: .resolved)
         try await script.act(kim, .rejectSolution(reason: "still stuck"), on: id, to: .open)
         // Shorten `reopen-window` only now. Otherwise the case could have closed automatically
@@ -78,13 +78,13 @@ struct LifecycleProcessTests {
         try await cast.admin.cluster.setSetting("reopen-window", to: "7d")
         let closed = try await events(of: id, until: .closed, by: sven).last
         #expect(closed?.action == "close_by_timer" && closed?.version == resolved.version + 1)
-        let late = (closed?.atMs ?? 0) - resolved.atMs - 1_000
+        let late = (closed?.createdAtMs ?? 0) - resolved.createdAtMs - 1_000
         // The cluster starts closing a case within a second of its due time. The rest is tolerance
         // for a busy machine.
         #expect((0...3_000).contains(late), "closed \(late) ms after it was due")
         let archived = try await events(of: id, until: .archived, by: sven).last
         #expect(archived?.action == "archive")
-        try await script.act(kim, .submitSurvey(rating: 5, text: "good"), on: id, to: .archived)
+        try await script.act(kim, .rate(rating: 5, text: "good"), on: id, to: .archived)
         let all = try await events(
             of: id,
             until: .archived,
@@ -124,14 +124,14 @@ struct LifecycleProcessTests {
         try await script.act(bert, .addTag("\(mark)-gone"), on: second, to: .open)
         try await script.act(bert, .removeTag("\(mark)-gone"), on: second, to: .open)
         try await script.act(bert, .link(.relatedTo, to: related), on: second, to: .open)
-        let solution = CaseOperation.proposeSolution(note: mark, message: "cleaned")
+        let solution = CaseOperation.resolve(note: mark, message: "cleaned")
         try await script.act(bert, solution, on: second, to: .resolved)
         try await script.act(kim, .acceptSolution, on: second, to: .closed)
 
         var call = CreateRequest.saying("on the phone")
-        call.requester = .init(principal: .init("kim"))
-        call.channel = .call
-        call.asOwner = true
+        call.requester = .init(identity: .init("kim"))
+        call.channel = .phone
+        call.assignToMe = true
         let third = try await script.create(call, by: anna)
         let move = CaseOperation.transfer(toQueue: Cast.queue, reason: mark)
         try await script.act(anna, move, on: third, to: .new)
@@ -174,7 +174,7 @@ struct LifecycleProcessTests {
         for found in try await client.cases.list(.everything).cases {
             texts.append(String(describing: found))
             texts.append(String(describing: try await client.cases.get(found.id)))
-            for entry in try await client.cases.history(found.id, pageSize: 500).entries {
+            for entry in try await client.cases.listEntries(found.id, pageSize: 500).entries {
                 texts.append(String(describing: entry))
             }
         }
@@ -182,20 +182,20 @@ struct LifecycleProcessTests {
         request.fromStart = true
         // Create a case to mark the end of the feed: once it appears, all earlier events have been
         // delivered. This works whether `client` is a requester or staff.
-        let end = try await client.cases.create(.entered("the end of the feed")).caseID
+        let end = try await client.cases.create(.entered("the end of the feed")).id
         for try await event in try client.cases.watch(request, includesHeartbeats: true) {
-            if event.caseID == end { break }
+            if event.id == end { break }
             texts.append(String(describing: event))
         }
         return texts
     }
 
-    // MARK: Versions, reopening, owners who leave
+    // MARK: Versions, reopening, assignees who leave
 
     @Test func staleDecisionsAreRefusedAndReopeningRestartsTheClock() async throws {
         let cast = try await begin(night: "02:00")
         let (kim, anna) = (cast.kim, cast.anna)
-        let id = try await kim.cases.create(.saying("again and again")).caseID
+        let id = try await kim.cases.create(.saying("again and again")).id
         let taken = try await anna.cases.execute(.assignToMe, on: id, expecting: 1)
         let stale = await refusal {
             try await anna.cases.execute(.close(notes: "too late"), on: id, expecting: 1)
@@ -206,25 +206,28 @@ struct LifecycleProcessTests {
         let week: Int64 = 7 * 86_400_000
         var dues: Set<Int64> = []
         for round in 0..<10 {
-            let solution = CaseOperation.proposeSolution(note: "n", message: "try \(round)")
+            let solution = CaseOperation.resolve(note: "n", message: "try \(round)")
             let resolved = try await anna.cases.execute(solution, on: id)
             let found = try await anna.cases.get(id)
-            #expect(found.resolvedAtMs == resolved.atMs && found.dueAtMs == resolved.atMs + week)
-            dues.insert(found.dueAtMs)
+            #expect(
+                found.resolvedAtMs == resolved.createdAtMs
+                    && found.nextTimerAtMs == resolved.createdAtMs + week
+            )
+            dues.insert(found.nextTimerAtMs)
             switch round % 3 {
             case 0: try await kim.cases.execute(.rejectSolution(), on: id)
-            case 1: try await kim.cases.execute(.comment("no"), on: id)
+            case 1: try await kim.cases.execute(.reply("no"), on: id)
             default: try await anna.cases.execute(.reopen(reason: "r"), on: id)
             }
             let open = try await anna.cases.get(id)
-            #expect(open.status == .open && open.dueAtMs == 0 && open.resolvedAtMs == 0)
+            #expect(open.status == .open && open.nextTimerAtMs == 0 && open.resolvedAtMs == 0)
             // A customer's comment may be just a thank-you, so the case counts as reopened only
             // after staff reply to the comment.
             let counted = round % 3 == 1 ? round : round + 1
-            #expect(open.owner == "anna" && open.reopenCount == UInt32(counted))
+            #expect(open.assignee == "anna" && open.reopenCount == UInt32(counted))
         }
         #expect(dues.count == 10)
-        #expect(try await anna.cases.verify(id).valid)
+        #expect(try await anna.cases.verifyAuditLog(id).valid)
         try await cast.node.stop()
     }
 
@@ -233,19 +236,19 @@ struct LifecycleProcessTests {
         let (kim, bert, sven) = (cast.kim, cast.bert, cast.supervisor)
         var ids: [CaseID] = []
         for number in 0..<6 {
-            let id = try await kim.cases.create(.saying("case \(number)")).caseID
+            let id = try await kim.cases.create(.saying("case \(number)")).id
             try await bert.cases.execute(.assignToMe, on: id)
             ids.append(id)
         }
-        try await cast.admin.directory.removePrincipal("bert")
+        try await cast.admin.directory.removeUser("bert")
         // Kill the node while the cases are being released.
         try await cast.restartNode()
         for id in ids {
             let released = try await events(of: id, until: .new, version: 2, by: sven)
-            #expect(released.last?.action == "release" && released.last?.owner == "")
+            #expect(released.last?.action == "release" && released.last?.assignee == "")
             #expect(released.count { $0.action == "release" } == 1)
             let found = try await sven.cases.get(id)
-            #expect(found.status == .new && found.owner.isEmpty && found.queue == Cast.queue)
+            #expect(found.status == .new && found.assignee.isEmpty && found.queue == Cast.queue)
         }
         let stranger = await refusal { try await bert.cases.get(ids[0]) }
         #expect(stranger?.code == .unauthenticated)
@@ -262,7 +265,7 @@ struct LifecycleProcessTests {
         let (kim, sven) = (cast.kim, cast.supervisor)
         var ids: [CaseID] = []
         for number in 0..<3 {
-            ids.append(try await kim.cases.create(.saying("case \(number)")).caseID)
+            ids.append(try await kim.cases.create(.saying("case \(number)")).id)
         }
         let perRound = 20
         let rounds = 4
@@ -282,7 +285,7 @@ struct LifecycleProcessTests {
         for round in 0..<rounds {
             for number in 0..<perRound {
                 for id in ids {
-                    try await kim.cases.execute(.comment("\(round) \(number)"), on: id)
+                    try await kim.cases.execute(.reply("\(round) \(number)"), on: id)
                 }
             }
             var request = WatchRequest()
@@ -306,7 +309,7 @@ struct LifecycleProcessTests {
         }
         for (name, seen) in [("steady", try await steady.value), ("resumed", pieces)] {
             for id in ids {
-                let versions = seen.filter { $0.caseID == id }.map(\.version)
+                let versions = seen.filter { $0.id == id }.map(\.version)
                 #expect(versions == Array(1...UInt64(1 + rounds * perRound)), "\(name) \(id)")
             }
         }

@@ -24,7 +24,7 @@ final class Script {
         let error = await refusal { try await client.cases.create(other) }
         #expect(error?.kind == .keyReused && error?.code == .alreadyExists)
         repeats.append { () async throws in #expect(try await client.cases.create(new) == receipt) }
-        return receipt.caseID
+        return receipt.id
     }
 
     /// Sends an action twice with one idempotency key. Then checks that a different action with

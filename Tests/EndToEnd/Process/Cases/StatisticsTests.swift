@@ -29,7 +29,7 @@ struct StatisticsTests {
                 Queue.with {
                     $0.name = name
                     $0.team = team
-                    $0[.sla] = Self.levels.joined(separator: ", ")
+                    $0[.slaTargets] = Self.levels.joined(separator: ", ")
                 }
             )
         }
@@ -80,7 +80,10 @@ struct StatisticsTests {
             try #require(outcome.status == 0, "\(outcome.errors)")
             return outcome.output
         }
-        let parts = ["--by", "queue", "--by", "agent", "--by", "channel", "--output", "json"]
+        let parts = [
+            "--group-by", "queue", "--group-by", "agent", "--group-by", "channel", "--output",
+            "json",
+        ]
         var (statistics, export, after) = ("", "", "")
         repeat {
             statistics = try await output(["stats", "--days", "2"] + parts)
@@ -105,7 +108,7 @@ struct StatisticsTests {
         var random = SeededGenerator(seed: seed)
         try await client.directory.setPresence(.available)
         let mine = ListRequest.with {
-            $0.owner = "me"
+            $0.assignee = "me"
             $0.statuses = [.assigned, .open, .pending]
         }
         for _ in 0..<deeds {
@@ -127,13 +130,13 @@ struct StatisticsTests {
         case (.assigned, ..<85): return .accept
         case (.assigned, _): return .decline(reason: "not now")
         case (.pending, _): return .resume
-        case (_, ..<25): return .comment("We look into it.")
+        case (_, ..<25): return .reply("We look into it.")
         case (_, ..<35): return .requestInfo("Which one?")
         case (_, ..<40): return .note("Looks like the door again.")
         case (_, ..<50):
             let other = found.queue == "billing" ? "default" : "billing"
             return .transfer(toQueue: other, reason: "theirs")
-        case (_, ..<85): return .proposeSolution(note: "reset", message: "It works now.")
+        case (_, ..<85): return .resolve(note: "reset", message: "It works now.")
         default: return .close(notes: "nothing to do")
         }
     }
@@ -159,8 +162,8 @@ struct StatisticsTests {
                 case (.resolved, ..<40): .acceptSolution
                 case (.resolved, ..<80): .rejectSolution(reason: "still broken")
                 case (.closed, _), (.archived, _):
-                    .submitSurvey(rating: UInt8(roll % 5 + 1), text: "")
-                default: .comment("Are you there?")
+                    .rate(rating: UInt8(roll % 5 + 1), text: "")
+                default: .reply("Are you there?")
                 }
             try await attempt(action, on: found, client)
         }

@@ -17,10 +17,10 @@ struct MembershipTests {
     private static let attempts = 3
     private static let workers = 32
 
-    private func load(_ cluster: LocalCluster) async throws -> CommentLoad {
+    private func load(_ cluster: LocalCluster) async throws -> ReplyLoad {
         let token = try await cluster.admin().add("load", .agent)
         let client = try cluster.client(token: token) { $0.retry.attemptsMax = Self.attempts }
-        return try await CommentLoad(client, workers: Self.workers)
+        return try await ReplyLoad(client, workers: Self.workers)
     }
 
     @Test func aNodeWithoutOptionsGrowsIntoACluster() async throws {
@@ -41,7 +41,7 @@ struct MembershipTests {
         let client = try nodes[2].client(token: reader.token)
         try await eventually { try await client.cluster.status().isSettled(on: [1, 2, 3]) }
         try await nodes[0].stop()
-        #expect(try await client.cases.get(receipt.caseID).version == 1)
+        #expect(try await client.cases.get(receipt.id).version == 1)
         await client.shutdown()
         try await alone.expectRefusal(78, saying: ["--peers: is required"])
         for node in nodes.dropFirst() { try await node.stop() }
@@ -77,7 +77,7 @@ struct MembershipTests {
         var written: Set<ShardID> = []
         while written.count < shards {
             let receipt = try await writer.cases.create(.entered("written without node 1"))
-            written.insert(receipt.caseID.shard)
+            written.insert(receipt.id.shard)
         }
         try await cluster.start(1)
         try await cluster.stopAll()
@@ -94,8 +94,8 @@ struct MembershipTests {
         for id in cluster.ids { try cluster.plan(id) }
         try await cluster.startAll()
         let after = try cluster.client(token: before.token)
-        #expect(try await after.cases.get(made.caseID).version == 1)
-        _ = try await after.cases.execute(.comment("read after it"), on: made.caseID)
+        #expect(try await after.cases.get(made.id).version == 1)
+        _ = try await after.cases.execute(.reply("read after it"), on: made.id)
         try await cluster.settle(on: cluster.ids)
         let status = try await cluster.status()
         let peers = try cluster.ids.map { "127.0.0.1:\(try cluster.options($0).port + 10)" }
@@ -218,19 +218,19 @@ struct MembershipTests {
             let receipt = try await client.cases.create(
                 .entered("case \(number) through node \(id)")
             )
-            ids.insert(receipt.caseID)
-            _ = try await client.cases.execute(.comment("more of \(number)"), on: receipt.caseID)
-            #expect(try await client.cases.get(receipt.caseID).version == 2)
-            let history = try await client.cases.history(receipt.caseID)
+            ids.insert(receipt.id)
+            _ = try await client.cases.execute(.reply("more of \(number)"), on: receipt.id)
+            #expect(try await client.cases.get(receipt.id).version == 2)
+            let history = try await client.cases.listEntries(receipt.id)
             #expect(history.entries.contains { $0.text == "more of \(number)" })
-            #expect(try await client.cases.verify(receipt.caseID).valid)
+            #expect(try await client.cases.verifyAuditLog(receipt.id).valid)
         }
         var listed: Set<CaseID> = []
         for try await record in client.cases.all() { listed.insert(record.id) }
         #expect(ids.isSubset(of: listed))
         var seen: Set<CaseID> = []
         while !ids.isSubset(of: seen), let event = try await events.next() {
-            if !event.heartbeat { seen.insert(try #require(event.caseID)) }
+            if !event.heartbeat { seen.insert(try #require(event.id)) }
         }
         #expect(ids.isSubset(of: seen))
         await client.shutdown()
@@ -245,9 +245,9 @@ struct MembershipTests {
                 The door is stuck.\r
 
                 """
-            let first = try await channel.intake.submit(.mail(Array(text.utf8)))
-            let again = try await channel.intake.submit(.mail(Array(text.utf8)))
-            #expect(first.caseID == again.caseID && again.duplicate)
+            let first = try await channel.intake.submit(.email(Array(text.utf8)))
+            let again = try await channel.intake.submit(.email(Array(text.utf8)))
+            #expect(first.id == again.id && again.duplicate)
         }
     }
 }

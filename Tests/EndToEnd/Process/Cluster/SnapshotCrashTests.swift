@@ -57,7 +57,7 @@ struct SnapshotCrashTests {
 /// A cluster under load and the follower being tested.
 private final class Scene {
     let nodes: LocalCluster
-    let load: CommentLoad
+    let load: ReplyLoad
     private(set) var kills: [String] = []
     private let follower: UInt64
     private let others: [UInt64]
@@ -78,7 +78,7 @@ private final class Scene {
             losesUnsynced.withLock { $0 }
                 ? ["LD_PRELOAD": library.path, "UNSYNCED_ROOT": directory] : [:]
         }
-        load = try await CommentLoad(
+        load = try await ReplyLoad(
             nodes.enrol("load", .agent),
             workers: 64,
             shards: SnapshotCrashTests.shards,

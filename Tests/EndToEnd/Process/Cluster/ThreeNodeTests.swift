@@ -14,7 +14,7 @@ struct ThreeNodeTests {
         for (index, client) in clients.enumerated() {
             // A user added through one node can be used immediately through another.
             let name = "agent-\(index)"
-            var agent = Principal()
+            var agent = User()
             agent.name = name
             agent.role = .agent
             agent.teams = ["default"]
@@ -25,15 +25,15 @@ struct ThreeNodeTests {
             let new = CreateRequest.entered("told to one node")
             let receipt = try await other.cases.create(new)
             for reader in readers {
-                #expect(try await reader.cases.get(receipt.caseID).version == 1)
+                #expect(try await reader.cases.get(receipt.id).version == 1)
             }
-            _ = try await other.cases.execute(.assignToMe, on: receipt.caseID)
-            #expect(try await readers[index].cases.get(receipt.caseID).owner == name)
+            _ = try await other.cases.execute(.assignToMe, on: receipt.id)
+            #expect(try await readers[index].cases.get(receipt.id).assignee == name)
             // The same idempotency key sent to three nodes creates only one case.
             let key = CaseCallOptions(idempotencyKey: "same-\(index)")
             var again: Set<CaseID> = []
             for reader in readers {
-                again.insert(try await reader.cases.create(new, options: key).caseID)
+                again.insert(try await reader.cases.create(new, options: key).id)
             }
             #expect(again.count == 1)
         }
@@ -55,11 +55,11 @@ struct ThreeNodeTests {
         let receipt = try await client.cases.create(.entered("two are enough"))
         try await nodes.kill(2)
         let alone = try nodes.client([1], token: token) { $0.deadline = .seconds(3) }
-        let refused = await refusal { try await alone.cases.get(receipt.caseID) }
+        let refused = await refusal { try await alone.cases.get(receipt.id) }
         #expect(refused?.code == .unavailable || refused?.code == .deadlineExceeded)
         try await nodes.start(2)
         let again = try nodes.client(token: token)
-        #expect(try await again.cases.get(receipt.caseID).version == 1)
+        #expect(try await again.cases.get(receipt.id).version == 1)
         try await nodes.start(3)
         try await nodes.stopAll()
     }

@@ -22,7 +22,7 @@ struct DamageTests {
     /// A node's directory and the writes that the node acknowledged.
     private struct Scene {
         let options: NodeProcess.Options
-        let load: CommentLoad
+        let load: ReplyLoad
         var agent: CaseClient { load.client }
         let caseID: CaseID
 
@@ -45,8 +45,8 @@ struct DamageTests {
         let options = try NodeProcess.Options(arguments)
         let node = try await NodeProcess.start(options)
         let agent = try await node.enrol("load", .agent)
-        let caseID = try await agent.cases.create(.entered("one more", asOwner: true)).caseID
-        let load = try await CommentLoad(agent, workers: 4)
+        let caseID = try await agent.cases.create(.entered("one more", asAssignee: true)).id
+        let load = try await ReplyLoad(agent, workers: 4)
         await load.advance(by: comments)
         await load.stop()
         return (Scene(options: options, load: load, caseID: caseID), node)
@@ -68,7 +68,7 @@ struct DamageTests {
         try copyDirectory(scene.options.dataDirectory, before)
         let key = CaseCallOptions(idempotencyKey: "one-more")
         let second = try await NodeProcess.start(scene.options)
-        try await scene.agent.cases.execute(.comment("one more"), on: scene.caseID, options: key)
+        try await scene.agent.cases.execute(.reply("one more"), on: scene.caseID, options: key)
         await second.kill()
 
         let name = try LogOnDisk(dataDirectory: before).lastSegment()
@@ -109,7 +109,7 @@ struct DamageTests {
             if cut == tail.count { #expect(isThere, "\(context): nothing was cut") }
             // A client that got no response retries, and the comment is stored exactly once.
             try await scene.agent.cases.execute(
-                .comment("one more"),
+                .reply("one more"),
                 on: scene.caseID,
                 options: key
             )
@@ -122,7 +122,7 @@ struct DamageTests {
     }
 
     private func comments(_ scene: Scene) async throws -> Int {
-        try await scene.agent.cases.history(scene.caseID).entries.filter { $0.kind == .comment }
+        try await scene.agent.cases.listEntries(scene.caseID).entries.filter { $0.kind == .reply }
             .count
     }
 
@@ -192,7 +192,7 @@ struct DamageTests {
         let store = "shard-000\(scene.caseID.shard.rawValue).sqlite"
         let storeFile = URL(filePath: "\(scene.options.dataDirectory)/store/\(store)")
         for number in 0..<40 {
-            try await scene.agent.cases.execute(.comment("later \(number)"), on: scene.caseID)
+            try await scene.agent.cases.execute(.reply("later \(number)"), on: scene.caseID)
             // A checkpoint runs in the background. The comments after it sync the compaction.
             guard number == 19 else { continue }
             try await eventually { try Data(contentsOf: storeFile).contains("later 0".utf8) }

@@ -47,7 +47,7 @@ struct EdgeTests {
         #expect(strangers.count > descriptors)
         #expect(strangers[0].isClosedByPeer(), "the one that was silent longest")
         let created = try await cast.kim.cases.create(.saying("written meanwhile"))
-        #expect(try await cast.kim.cases.get(created.caseID).title == "a case")
+        #expect(try await cast.kim.cases.get(created.id).title == "a case")
         let ready = try RawSocket(port: options.port + 90)
         ready.send(Array("GET /readyz HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n".utf8))
         #expect(String(decoding: ready.receive(), as: UTF8.self).hasPrefix("HTTP/1.1 200"))

@@ -54,7 +54,7 @@ struct HostileWireTests {
 
     private func withNode(_ body: (Scene) async throws -> Void) async throws {
         let cast = try await Cast(.init(["--shards", "4"]))
-        let caseID = try await cast.kim.cases.create(.saying("the first word")).caseID
+        let caseID = try await cast.kim.cases.create(.saying("the first word")).id
         try await body(Scene(cast: cast, caseID: caseID))
         // After any input, the node must still respond and shut down gracefully.
         #expect(try await cast.kim.cases.get(caseID).title == "a case")
@@ -111,19 +111,19 @@ struct HostileWireTests {
             try await create("idempotency_key", kind: "too-long") {
                 $0.idempotencyKey = String(long.prefix(1_001))
             }
-            try await create("links[0].kind") { $0.links = [.with { $0.caseID = scene.caseID }] }
+            try await create("links[0].kind") { $0.links = [.with { $0.id = scene.caseID }] }
             try await execute("case_id") { $0 = .with { $0.action = .accept(.init()) } }
             let actions: [(String, ExecuteRequest.Action?)] = [
-                ("action", nil), ("comment.text", .comment(.init())),
+                ("action", nil), ("comment.text", .reply(.init())),
                 ("assign.agent", .assign(.init())),
                 ("assign.agent", .assign(.with { $0.agent = "nobody" })),
                 ("transfer_to_queue.queue", .transferToQueue(.with { $0.queue = "x" })),
                 ("escalate.target", .escalate(.with { $0.reason = "r" })),
-                ("submit_survey.rating", .submitSurvey(.init(rating: 6))),
-                ("link.kind", .link(.with { $0.caseID = scene.caseID })),
+                ("rate.rating", .rate(.init(rating: 6))),
+                ("link.kind", .link(.with { $0.id = scene.caseID })),
             ]
             for (field, action) in actions { try await execute(field) { $0.action = action } }
-            let comment = scene.execute { $0.action = .comment(.with { $0.text = long }) }
+            let comment = scene.execute { $0.action = .reply(.with { $0.text = long }) }
             try await invalid("comment.text", "Cases/Execute", comment, by: sven, kind: "too-long")
             // Swift's types cannot hold an enumeration's unknown number, so these are bytes.
             for (field, method, hex) in [
@@ -146,12 +146,12 @@ struct HostileWireTests {
             try await list("page_token") { $0.pageToken = "made up" }
             let watch = WatchRequest.with { $0.resumeToken = "made up" }
             try await invalid("resume_token", "Cases/Watch", watch, by: sven)
-            var put = PutPrincipalRequest()
-            try await invalid("principal", "Directory/PutPrincipal", put, by: admin)
-            put.principal.name = "x"
-            try await invalid("principal.role", "Directory/PutPrincipal", put, by: admin)
+            var put = PutUserRequest()
+            try await invalid("user", "Directory/PutUser", put, by: admin)
+            put.user.name = "x"
+            try await invalid("user.role", "Directory/PutUser", put, by: admin)
             try await invalid("presence", "Directory/SetPresence", SetPresenceRequest(), by: sven)
-            var issue = IssueTokenRequest.with { $0.principal = "anna" }
+            var issue = IssueTokenRequest.with { $0.user = "anna" }
             issue.lifetime = "soon"
             try await invalid("lifetime", "Directory/IssueToken", issue, by: admin)
             try await invalid("contact", "Intake/Submit", SubmitRequest(), by: admin)
@@ -206,7 +206,7 @@ struct HostileWireTests {
                 (cast.kim, "note", scene.execute { $0.action = .note(.with { $0.text = "n" }) }),
                 (
                     cast.reviewer, "comment",
-                    scene.execute { $0.action = .comment(.with { $0.text = "c" }) }
+                    scene.execute { $0.action = .reply(.with { $0.text = "c" }) }
                 ),
                 (
                     cast.anna, "reassign",
@@ -221,15 +221,19 @@ struct HostileWireTests {
             }
             let id = scene.caseID
             try await denied(cast.admin, "Cases/Get", GetRequest.with { $0.caseID = id })
-            try await denied(cast.kim, "Cases/Verify", VerifyRequest.with { $0.caseID = id })
+            try await denied(
+                cast.kim,
+                "Cases/VerifyAuditLog",
+                VerifyCaseAuditLogRequest.with { $0.caseID = id }
+            )
             let team = PutTeamRequest.with { $0.team.name = "t" }
             try await denied(cast.supervisor, "Directory/PutTeam", team)
-            let issue = IssueTokenRequest.with { $0.principal = "admin" }
+            let issue = IssueTokenRequest.with { $0.user = "admin" }
             try await denied(cast.anna, "Directory/IssueToken", issue)
             var setting = SetSettingRequest.with { $0.name = "reopen-window" }
             setting.value = "1d"
             try await denied(cast.supervisor, "Cluster/SetSetting", setting)
-            let mail = SubmitRequest.with { $0.contact = .mail(Array("From: a@b.se\n\nx".utf8)) }
+            let mail = SubmitRequest.with { $0.contact = .email(Array("From: a@b.se\n\nx".utf8)) }
             try await denied(cast.anna, "Intake/Submit", mail)
         }
     }

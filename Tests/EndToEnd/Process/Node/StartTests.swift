@@ -76,7 +76,7 @@ struct StartTests {
     @Test func aStopUnderLoadLosesNothing() async throws {
         let options = try NodeProcess.Options(["--shards", "4"])
         var node = try await NodeProcess.start(options)
-        let load = try await CommentLoad(node.enrol("load", .agent), workers: 32)
+        let load = try await ReplyLoad(node.enrol("load", .agent), workers: 32)
         for _ in 0..<3 {
             await load.advance(by: 150)
             try await node.stop()

@@ -53,7 +53,7 @@ import Testing
                 "sam: display name (none) -> Sam Berg"
             ),
             (
-                ["requester", "add", "rolf", "--address", "rolf@example.com"],
+                ["requester", "add", "rolf", "--email", "rolf@example.com"],
                 ["--display-name", "x"], ["--phone", "+46701234567"],
                 "rolf: phones (none) -> +46701234567"
             ),
@@ -75,7 +75,7 @@ import Testing
             #expect(missing.status != 0 && missing.errors.contains("nobody"), "\(missing)")
         }
         let admin = try node.admin()
-        let sam = try await admin.directory.principals().first { $0.name == "sam" }
+        let sam = try await admin.directory.users().first { $0.name == "sam" }
         #expect(sam?.role == .supervisor && sam?.teams == ["night"])
         let billing = try await admin.directory.queues().first { $0.name == "billing" }
         #expect(billing?.addresses == ["mailto:billing@example.com"] && billing?.team == "night")

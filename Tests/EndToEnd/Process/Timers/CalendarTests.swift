@@ -45,7 +45,7 @@ struct CalendarTests {
         let second = try await ResolvedCases.make(Self.casesOfABatch, journey.agent)
         for batch in [first, late, second] {
             for record in batch.records.values {
-                #expect(record.dueAtMs == record.resolvedAtMs + 7 * 24 * 3_600_000)
+                #expect(record.nextTimerAtMs == record.resolvedAtMs + 7 * 24 * 3_600_000)
             }
         }
         try await journey.nights(before: first.firstDue)

@@ -55,11 +55,11 @@ struct ClockStepTests {
         let node = try await NodeProcess.start(options)
         let admin = try node.admin()
         try clock.jump(to: clock.now + TimeSpan.days(8_000))
-        _ = try await status(admin) { $0.clockStep != nil }
+        _ = try await status(admin) { $0.clockJump != nil }
         let script = Command.python("clock.py", "http://127.0.0.1:\(desk)", admin.token, "wrong")
         let answered = try await ChildProcess.outcome(script)
         #expect(answered.output == "answered\n", "\(answered.errors)")
-        #expect(try await admin.cluster.status().clockStep?.refused == true)
+        #expect(try await admin.cluster.status().clockJump?.refused == true)
         await admin.shutdown()
         try await node.stop()
     }
@@ -71,14 +71,14 @@ struct ClockStepTests {
         let token = try await admin.directory.issueToken(for: "eva", lifetime: "2d").secret
         var agent = try node.client(token: token)
         let solved = try await ResolvedCases.make(1, agent)
-        #expect(try await casectl("clock", "accept", fails: true).isEmpty)
+        #expect(try await casectl("clock", "confirm", fails: true).isEmpty)
 
         try clock.jump(to: clock.now + Self.step)
-        let asked = try await status(admin) { $0.clockStep != nil }
-        let step = try #require(asked.clockStep)
+        let asked = try await status(admin) { $0.clockJump != nil }
+        let step = try #require(asked.clockJump)
         #expect(step.timeMs < solved.firstDue.rawValue)
         #expect(abs(step.aheadMs - Self.step.milliseconds) < 60_000)
-        #expect(try await casectl("cluster", "status").contains("casectl clock accept"))
+        #expect(try await casectl("cluster", "status").contains("casectl clock confirm"))
         // The node ignored the clock jump: the agent's two-day token still works, and the resolved
         // case has not reached its seven-day deadline for closing.
         #expect(try await solved.now(agent).map(\.status) == [.resolved])
@@ -91,29 +91,29 @@ struct ClockStepTests {
         node = try await start()
         admin = try node.admin()
         agent = try node.client(token: token)
-        #expect(try await admin.cluster.status().clockStep != nil)
+        #expect(try await admin.cluster.status().clockJump != nil)
         #expect(try await solved.now(agent).map(\.status) == [.resolved])
         #expect(try await casectl("clock", "refuse").contains("set the machine's clock right"))
-        #expect(try await admin.cluster.status().clockStep?.refused == true)
+        #expect(try await admin.cluster.status().clockJump?.refused == true)
 
         // Correct the clock, then jump ten days ahead and restart the node. The jump must still
         // need an admin's confirmation. The node must not mistake it for ten days of downtime.
         try clock.jump(to: clock.now + TimeSpan(milliseconds: -Self.step.milliseconds))
-        _ = try await status(admin) { $0.clockStep == nil }
+        _ = try await status(admin) { $0.clockJump == nil }
         try clock.jump(to: clock.now + TimeSpan.days(10))
-        _ = try await status(admin) { $0.clockStep != nil }
+        _ = try await status(admin) { $0.clockJump != nil }
         let mark = options.dataDirectory + "/clock-step"
         while !FileManager.default.fileExists(atPath: mark) { await Task.yield() }
         await admin.shutdown()
         try await node.stop()
         node = try await start()
         admin = try node.admin()
-        #expect(try await admin.cluster.status().clockStep != nil)
+        #expect(try await admin.cluster.status().clockJump != nil)
         #expect(try await solved.now(agent).map(\.status) == [.resolved])
 
-        #expect(try await casectl("clock", "accept").contains("time goes on from"))
+        #expect(try await casectl("clock", "confirm").contains("time goes on from"))
         let after = try await status(admin) { $0.count(.closed) + $0.count(.archived) == 2 }
-        #expect(after.clockStep == nil)
+        #expect(after.clockJump == nil)
         await #expect(throws: CaseClientError.self) { _ = try await solved.now(agent) }
         await agent.shutdown()
         await admin.shutdown()

@@ -22,7 +22,7 @@ final class Journey {
         self.clock = clock
         each = try nodes.ids.map { try nodes.admin([$0]) }
         admin = try nodes.admin()
-        _ = try await admin.cluster.setSetting("zone", to: CalendarTests.zone)
+        _ = try await admin.cluster.setSetting("time-zone", to: CalendarTests.zone)
         agent = try await nodes.enrol("anna", .agent)
         reader = try await nodes.enrol("sven", .supervisor)
     }
@@ -49,16 +49,16 @@ final class Journey {
         try await travel(to: begin)
         // Check that the job does not start early. On a busy machine, `begin` may already have
         // passed, which skips this check.
-        var last = try await admin.cluster.nights(pageSize: 1).nights.first
+        var last = try await admin.cluster.listArchiveRuns(pageSize: 1).runs.first
         while clock.now < begin {
             #expect(last?.boundaryMs ?? 0 < begin.rawValue, "a night began early")
             for found in try await batches.first?.now(reader) ?? [] where clock.now < begin {
                 #expect(found.status == .closed, "\(found.id) was archived before its night")
             }
-            last = try await admin.cluster.nights(pageSize: 1).nights.first
+            last = try await admin.cluster.listArchiveRuns(pageSize: 1).runs.first
         }
         while last?.boundaryMs ?? 0 < begin.rawValue || last?.finished != true {
-            last = try await admin.cluster.nights(pageSize: 1).nights.first
+            last = try await admin.cluster.listArchiveRuns(pageSize: 1).runs.first
         }
         #expect(last?.boundaryMs == begin.rawValue, "a night began at another time")
         nightsSeen += 1
@@ -79,7 +79,7 @@ final class Journey {
         // due time.
         for found in try await batch.now(reader) where found.status != .resolved {
             let before = try #require(batch.records[found.id])
-            #expect(found.closedAtMs >= before.dueAtMs, "\(found.id) was closed early")
+            #expect(found.closedAtMs >= before.nextTimerAtMs, "\(found.id) was closed early")
         }
         var found: [Case] = []
         repeat {
@@ -88,7 +88,7 @@ final class Journey {
         for found in found {
             let before = try #require(batch.records[found.id])
             #expect(found.status == .closed)
-            let late = TimeSpan(milliseconds: found.closedAtMs - before.dueAtMs)
+            let late = TimeSpan(milliseconds: found.closedAtMs - before.nextTimerAtMs)
             #expect(late.milliseconds >= 0, "\(found.id): \(late)")
             latestClose = max(latestClose, late)
         }

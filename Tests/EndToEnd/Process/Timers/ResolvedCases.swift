@@ -13,14 +13,14 @@ struct ResolvedCases: Sendable {
     private(set) var records: [CaseID: Case] = [:]
 
     /// The latest due time of these cases.
-    var lastDue: Timestamp { Timestamp(rawValue: records.values.map(\.dueAtMs).max() ?? 0) }
-    var firstDue: Timestamp { Timestamp(rawValue: records.values.map(\.dueAtMs).min() ?? 0) }
+    var lastDue: Timestamp { Timestamp(rawValue: records.values.map(\.nextTimerAtMs).max() ?? 0) }
+    var firstDue: Timestamp { Timestamp(rawValue: records.values.map(\.nextTimerAtMs).min() ?? 0) }
 
     /// Creates cases and resolves them.
     static func make(_ count: Int, _ agent: CaseClient) async throws -> ResolvedCases {
         let made = try await inParallel(count, inFlight: workers) { _ in
-            let id = try await agent.cases.create(.entered("it squeaks", asOwner: true)).caseID
-            try await agent.cases.execute(.proposeSolution(note: "oil", message: "Oil it"), on: id)
+            let id = try await agent.cases.create(.entered("it squeaks", asAssignee: true)).id
+            try await agent.cases.execute(.resolve(note: "oil", message: "Oil it"), on: id)
             return (id, try await agent.cases.get(id))
         }
         return ResolvedCases(records: Dictionary(uniqueKeysWithValues: made))

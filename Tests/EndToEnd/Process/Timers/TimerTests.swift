@@ -69,7 +69,7 @@ struct TimerTests {
         _ client: CaseClient,
         until isDone: (CaseClient) async throws -> Void
     ) async throws -> (writes: Int, time: Duration) {
-        let id = try await client.cases.create(.entered("it squeaks again")).caseID
+        let id = try await client.cases.create(.entered("it squeaks again")).id
         let begin = ContinuousClock.now
         let isOver = Locked(false)
         async let writes = Self.comments(on: id, client) { isOver.withLock { $0 } }
@@ -86,7 +86,7 @@ struct TimerTests {
     ) async throws -> Int {
         var count = 0
         while !isOver() {
-            try await client.cases.execute(.comment("still"), on: id)
+            try await client.cases.execute(.reply("still"), on: id)
             count += 1
         }
         return count
@@ -100,9 +100,9 @@ struct TimerTests {
         for try await found in client.cases.all(query) {
             #expect(seen.insert(found.id).inserted, "\(found.id) was listed twice")
             let before = try #require(resolved.records[found.id])
-            #expect(before.dueAtMs == before.resolvedAtMs + ResolvedCases.window.milliseconds)
+            #expect(before.nextTimerAtMs == before.resolvedAtMs + ResolvedCases.window.milliseconds)
             #expect(found.version == before.version + 1, "\(found.id) was closed once")
-            #expect(found.closedAtMs >= before.dueAtMs, "\(found.id) was closed early")
+            #expect(found.closedAtMs >= before.nextTimerAtMs, "\(found.id) was closed early")
         }
         #expect(seen.count == Self.dueCases)
     }

@@ -20,7 +20,7 @@ struct CoordinatorSimulation {
         case propose(SystemCommand, AttemptID)
         case event(CoordinatorEvent)
         case read(ShardID, DispatchCursor, AttemptID)
-        case take(CaseID, PrincipalID, Reservation)
+        case take(CaseID, UserID, Reservation)
     }
 
     var random: SeededGenerator
@@ -49,7 +49,7 @@ struct CoordinatorSimulation {
     /// The number of cases that agents claimed themselves.
     private(set) var taken = 0
     /// Cases in the order in which the present coordinator offered them.
-    private(set) var offers: [(id: CaseID, agent: PrincipalID)] = []
+    private(set) var offers: [(id: CaseID, agent: UserID)] = []
 
     init(seed: UInt64, shardCount: Int, schedule: String = "02:00", zone: ZoneRules = .utc) {
         random = SeededGenerator(seed: seed)
@@ -104,11 +104,14 @@ struct CoordinatorSimulation {
     /// cases in the shard.
     mutating func addCase(to position: Int, dueAt: Timestamp, notifies: Bool = true) {
         let (shard, known) = (shards[position].shard, shards[position].firstDue)
-        let owner = Actor.agent(TestCluster.admin)
-        let id = must(CaseCommand(actor: owner, action: .new(asOwner: true)), in: shard)
+        let assignee = Actor.agent(TestCluster.admin)
+        let id = must(CaseCommand(actor: assignee, action: .new(asAssignee: true)), in: shard)
         let window = max(.seconds(0), dueAt - shards[position].now)
-        let solve = CaseAction.proposeSolution(note: "Done", message: "Done")
-        must(CaseCommand(actor: owner, target: id, action: solve, reopenWindow: window), in: shard)
+        let solve = CaseAction.resolve(note: "Done", message: "Done")
+        must(
+            CaseCommand(actor: assignee, target: id, action: solve, reopenWindow: window),
+            in: shard
+        )
         let dueAt = shards[position].now + window
         dueTimes[id] = dueAt
         guard notifies, known.map({ dueAt < $0 }) ?? true, let present = coordinators.last else {
@@ -122,7 +125,7 @@ struct CoordinatorSimulation {
         var command = command
         command.salt = [UInt8](repeating: 0, count: CaseLimits.saltBytes)
         let scope = IdempotencyScope(
-            principal: command.actor.id,
+            user: command.actor.id,
             method: "",
             key: "\(index)",
             requestHash: TestCluster.hash("")
@@ -160,7 +163,7 @@ struct CoordinatorSimulation {
 
     /// Makes an agent claim a case if a randomly chosen coordinator grants a reservation. That
     /// coordinator may already be deposed.
-    mutating func take(_ id: CaseID, by agent: PrincipalID) {
+    mutating func take(_ id: CaseID, by agent: UserID) {
         guard let position = coordinators.indices.randomElement(using: &random),
             case .reserved(let place) = coordinators[position].value.reserve(for: agent, id)
         else { return }
@@ -170,7 +173,7 @@ struct CoordinatorSimulation {
     }
 
     /// Reports to the coordinator that an agent is active in the web UI.
-    mutating func act(_ id: PrincipalID) {
+    mutating func act(_ id: UserID) {
         guard let present = coordinators.last else { return }
         let sign = PresenceSign(id: id, idle: .seconds(0), closed: nil, typing: [])
         let report = PresenceReport(
@@ -183,9 +186,9 @@ struct CoordinatorSimulation {
     }
 
     /// The dispatch board of the current coordinator.
-    var board: DispatchBoard? {
+    var board: DispatchStatus? {
         guard var coordinator = coordinators.last?.value else { return nil }
-        return coordinator.board(cluster.state)
+        return coordinator.dispatchStatus(cluster.state)
     }
 
     @discardableResult
@@ -270,7 +273,7 @@ struct CoordinatorSimulation {
             if !(isFaulty && chance(10)) { deliver(.event(.shardRead(attemptID, page)), to: term) }
         case .take(let id, let agent, let reservation):
             var command = CaseCommand(actor: .agent(agent), target: id, action: .assignToMe)
-            command.assignment = AssignmentFacts(capacity: .reserved(reservation))
+            command.assignment = AssignmentContext(capacity: .reserved(reservation))
             let isTheirs = if case .accepted = apply(command, in: id.shard) { true } else { false }
             if isTheirs { taken += 1 }
             announce(id.shard)
@@ -293,7 +296,7 @@ extension NaiveShard {
 }
 
 extension Actor {
-    static func agent(_ id: PrincipalID) -> Actor {
+    static func agent(_ id: UserID) -> Actor {
         Actor(id: id, role: .agent, teams: [TeamID("default")])
     }
 }
@@ -303,16 +306,16 @@ extension CaseAction {
         _ priority: Priority = .normal,
         queue: String = "default",
         channel: CaseChannel = .api,
-        asOwner: Bool = false
+        asAssignee: Bool = false
     ) -> CaseAction {
         .create(
             NewCase(
-                requester: Requester(principal: PrincipalID("kim"), name: "Kim"),
+                requester: Requester(identity: UserID("kim"), name: "Kim"),
                 channel: channel,
                 firstMessage: CaseMessage(text: "No light"),
-                queue: QueueFacts(id: QueueID(queue), team: TeamID("default")),
+                queue: QueueRef(id: QueueID(queue), team: TeamID("default")),
                 priority: priority,
-                asOwner: asOwner
+                assignToMe: asAssignee
             )
         )
     }

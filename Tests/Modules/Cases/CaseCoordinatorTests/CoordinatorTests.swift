@@ -140,7 +140,7 @@ import Testing
     func faultsLoseNothing(seed: UInt64) throws {
         var world = CoordinatorSimulation(seed: seed, shardCount: 6, schedule: "every 5s")
         world.pageMax = 3
-        world.cluster.must(.putPrincipal(.agent("anna")), .putPrincipal(.agent("bo")))
+        world.cluster.must(.putUser(.agent("anna")), .putUser(.agent("bo")))
         world.isFaulty = true
         world.elect()
         for tick in 0..<900 {
@@ -153,8 +153,8 @@ import Testing
             case 2 where world.isLeaderless, 3 where world.isLeaderless: world.elect()
             case 4: world.clockError = Int64.random(in: -2_000...2_000, using: &world.random)
             case 5:
-                world.apply(.removePrincipal(PrincipalID(tick % 2 == 0 ? "anna" : "bo")))
-            case 6: world.apply(.putPrincipal(.agent(tick % 2 == 0 ? "anna" : "bo")))
+                world.apply(.removeUser(UserID(tick % 2 == 0 ? "anna" : "bo")))
+            case 6: world.apply(.putUser(.agent(tick % 2 == 0 ? "anna" : "bo")))
             default: break
             }
             world.tick()
@@ -182,9 +182,9 @@ import Testing
         checkNights(state, calmSince: calm, seed: seed)
         #expect(state.pendingNotices == [], "SIM_SEED=\(seed)")
         for name in ["anna", "bo"] {
-            let isGone = state.principal(PrincipalID(name)) == nil
+            let isGone = state.user(UserID(name)) == nil
             #expect(
-                world.shards.allSatisfy { $0.gone.contains(PrincipalID(name)) == isGone },
+                world.shards.allSatisfy { $0.gone.contains(UserID(name)) == isGone },
                 "SIM_SEED=\(seed)"
             )
         }
@@ -192,7 +192,7 @@ import Testing
     }
 
     private func checkNights(_ state: SystemState, calmSince calm: UInt64, seed: UInt64) {
-        for (night, next) in zip(state.nights, state.nights.dropFirst()) {
+        for (night, next) in zip(state.archiveRuns, state.archiveRuns.dropFirst()) {
             #expect(next.number == night.number + 1, "SIM_SEED=\(seed)")
             #expect(night.boundary < next.boundary, "SIM_SEED=\(seed)")
             #expect(night.finishedAt != nil, "SIM_SEED=\(seed)")
@@ -202,7 +202,7 @@ import Testing
                 #expect(next.boundary - night.boundary == .seconds(5), "SIM_SEED=\(seed)")
             }
         }
-        for night in state.nights {
+        for night in state.archiveRuns {
             #expect(night.boundary.rawValue % 5_000 == 0, "SIM_SEED=\(seed)")
             #expect(night.boundary <= night.plannedAt, "SIM_SEED=\(seed)")
             if night.number > calm {
@@ -304,26 +304,26 @@ import Testing
     }
 
     /// Goal: if an agent is removed and then added again, the shard learns of this in the right
-    /// order. `ownerBack` is not sent while `ownerGone` is still in flight.
-    @Test func ownerBackWaitsForInFlightOwnerGone() throws {
+    /// order. `assigneeBack` is not sent while `assigneeGone` is still in flight.
+    @Test func assigneeBackWaitsForInFlightAssigneeGone() throws {
         var cluster = TestCluster.founded(shards: 1)
-        let anna = PrincipalID("anna")
-        let reviewer = DirectoryEntry(id: anna, role: .reviewer)
-        cluster.must(.putPrincipal(.agent("anna")), .putPrincipal(reviewer))
+        let anna = UserID("anna")
+        let reviewer = UserRecord(id: anna, role: .reviewer)
+        cluster.must(.putUser(.agent("anna")), .putUser(reviewer))
         var coordinator = Coordinator(epoch: cluster.epoch, shardCount: 1)
         let gone = try #require(told(coordinator.step(tick(cluster))).first)
         #expect(
-            gone.command == .ownerGone(epoch: cluster.epoch, principal: anna, limit: 250)
+            gone.command == .assigneeGone(epoch: cluster.epoch, user: anna, limit: 250)
         )
-        cluster.must(.putPrincipal(.agent("anna")))
+        cluster.must(.putUser(.agent("anna")))
         for _ in 1..<PlannerLimits.timeoutTicks {
             #expect(told(coordinator.step(tick(cluster))).isEmpty)
         }
-        // `ownerGone` has timed out and can no longer reach the shard's log, so the coordinator now
-        // sends `ownerBack`.
+        // `assigneeGone` has timed out and can no longer reach the shard's log, so the coordinator now
+        // sends `assigneeBack`.
         let later = (0..<3).flatMap { _ in told(coordinator.step(tick(cluster))) }
         #expect(
-            later.map(\.command) == [.ownerBack(epoch: cluster.epoch, principal: anna)]
+            later.map(\.command) == [.assigneeBack(epoch: cluster.epoch, user: anna)]
         )
         let page = ShardAnswer.page(count: 0, more: false, nextDueAt: nil)
         #expect(coordinator.step(.shardAnswered(gone.attemptID, page)) == [])
@@ -372,7 +372,7 @@ import Testing
     func nightlyJobRunsOncePerDayForAYear(time: String) throws {
         let zone = try Self.stockholm()
         var world = CoordinatorSimulation(seed: 7, shardCount: 2, schedule: time, zone: zone)
-        let schedule = try #require(NightSchedule(time))
+        let schedule = try #require(ArchiveSchedule(time))
         world.elect()
         world.run(milliseconds: 500)
         var planned: [Timestamp] = []
@@ -384,12 +384,12 @@ import Testing
                 quiet / CoordinatorSimulation.tickMilliseconds
                 * CoordinatorSimulation.tickMilliseconds
             world.run(milliseconds: 5_000)
-            let night = try #require(world.cluster.state.lastNight)
+            let night = try #require(world.cluster.state.lastArchiveRun)
             #expect(night.boundary == boundary && night.finishedAt != nil)
             #expect(night.plannedAt - boundary <= .seconds(1) && night.plannedAt >= boundary)
             planned.append(night.boundary)
         }
-        #expect(world.cluster.state.lastNight?.number == 366)
+        #expect(world.cluster.state.lastArchiveRun?.number == 366)
         let days = planned.map { zone.day(at: $0).number }
         #expect(zip(days, days.dropFirst()).allSatisfy { $1 == $0 + 1 })
         let gaps = zip(planned, planned.dropFirst()).map { ($1 - $0).milliseconds / 3_600_000 }
@@ -410,14 +410,14 @@ import Testing
         world.trueTime += 3 * 86_400_000
         world.elect()
         world.run(milliseconds: 3_000)
-        let night = try #require(world.cluster.state.lastNight)
+        let night = try #require(world.cluster.state.lastArchiveRun)
         #expect(night.number == 1 && night.finishedAt != nil)
-        let daily = NightSchedule.daily(minute: 120)
+        let daily = ArchiveSchedule.daily(minute: 120)
         #expect(daily.next(after: night.boundary, in: zone) > world.now)
         #expect(world.shards[0].cases[0].status == .archived)
         #expect(world.shards[0].boundary == night.boundary)
         world.run(milliseconds: 60_000)
-        #expect(world.cluster.state.lastNight?.number == 1)
+        #expect(world.cluster.state.lastArchiveRun?.number == 1)
     }
 
     /// Goal: after a failover, the new coordinator finishes the interrupted run of the nightly job.
@@ -431,13 +431,13 @@ import Testing
             for _ in 0..<5 { world.addCase(to: position, dueAt: world.now) }
         }
         world.run(milliseconds: 20_000)
-        while world.cluster.state.runningNight?.shardsDone.count ?? 0 < 5 { world.tick() }
-        let night = try #require(world.cluster.state.runningNight)
+        while world.cluster.state.activeArchiveRun?.shardsDone.count ?? 0 < 5 { world.tick() }
+        let night = try #require(world.cluster.state.activeArchiveRun)
         world.depose(forgets: true)
         world.run(milliseconds: 2_000)
         world.elect()
         world.run(milliseconds: 20_000)
-        let same = try #require(world.cluster.state.nights.first { $0.number == night.number })
+        let same = try #require(world.cluster.state.archiveRuns.first { $0.number == night.number })
         #expect(same.boundary == night.boundary && same.finishedAt != nil)
     }
 
@@ -447,15 +447,15 @@ import Testing
         var world = CoordinatorSimulation(seed: 1, shardCount: 1, schedule: "every 5s")
         world.elect()
         world.run(milliseconds: 12_000)
-        let last = try #require(world.cluster.state.lastNight)
+        let last = try #require(world.cluster.state.lastArchiveRun)
         world.apply(.setSettings([NamedValue("night", "02:00")]))
         world.run(milliseconds: 12_000)
-        let boundary = world.cluster.state.lastNight?.boundary
+        let boundary = world.cluster.state.lastArchiveRun?.boundary
         #expect(boundary == last.boundary || (boundary ?? .zero) > last.boundary)
-        #expect(world.cluster.state.lastNight?.number ?? 0 <= last.number + 1)
+        #expect(world.cluster.state.lastArchiveRun?.number ?? 0 <= last.number + 1)
         world.apply(.setSettings([NamedValue("night", "every 5s")]))
         world.run(milliseconds: 12_000)
-        let boundaries = world.cluster.state.nights.map(\.boundary)
+        let boundaries = world.cluster.state.archiveRuns.map(\.boundary)
         #expect(zip(boundaries, boundaries.dropFirst()).allSatisfy { $0 < $1 })
     }
 }

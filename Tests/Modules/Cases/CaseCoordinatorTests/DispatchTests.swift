@@ -13,7 +13,7 @@ import Testing
 /// Method: simulate a coordinator, shards and agents on one clock. Messages get lost, deposed
 /// coordinators keep running for a while, and agents claim cases concurrently.
 @Suite(.short) struct DispatchTests {
-    private static let agents = ["anna", "bo", "cid"].map { PrincipalID($0) }
+    private static let agents = ["anna", "bo", "cid"].map { UserID($0) }
     private static let maximum = 3
 
     private struct Centre {
@@ -22,9 +22,9 @@ import Testing
         init(seed: UInt64) {
             world = CoordinatorSimulation(seed: seed, shardCount: 4)
             for agent in DispatchTests.agents {
-                var entry = DirectoryEntry.agent(agent.rawValue)
-                entry.caseMaximum = UInt32(DispatchTests.maximum)
-                world.cluster.must(.putPrincipal(entry), .setPresence(agent, .available))
+                var entry = UserRecord.agent(agent.rawValue)
+                entry.caseLimit = UInt32(DispatchTests.maximum)
+                world.cluster.must(.putUser(entry), .setPresence(agent, .available))
             }
         }
 
@@ -43,9 +43,9 @@ import Testing
             return world.must(CaseCommand(actor: actor, action: action), in: shard)
         }
 
-        /// Performs an action on a case, by default as its owner.
+        /// Performs an action on a case, by default as its assignee.
         mutating func act(_ action: CaseAction, on id: CaseID, by actor: Actor? = nil) {
-            let actor = actor ?? self[id]?.owner.map(Actor.agent) ?? NaiveShard.system
+            let actor = actor ?? self[id]?.assignee.map(Actor.agent) ?? NaiveShard.system
             world.must(CaseCommand(actor: actor, target: id, action: action), in: id.shard)
             world.announce(id.shard)
         }
@@ -63,7 +63,7 @@ import Testing
 
         /// Closes a random case that an agent is working on.
         mutating func finishOne() {
-            guard let id = ids(where: \.isInHand).randomElement(using: &world.random) else {
+            guard let id = ids(where: \.isActive).randomElement(using: &world.random) else {
                 return
             }
             act(.close(notes: "Done"), on: id)
@@ -73,12 +73,12 @@ import Testing
             cases.filter(matches).map(\.id).sorted()
         }
 
-        func unaccepted(_ agent: PrincipalID) -> [CaseID] {
-            ids { $0.status == .assigned && $0.owner == agent }
+        func unaccepted(_ agent: UserID) -> [CaseID] {
+            ids { $0.status == .assigned && $0.assignee == agent }
         }
 
-        func inHand(_ agent: PrincipalID) -> Int {
-            cases.count { $0.isInHand && $0.owner == agent }
+        func inHand(_ agent: UserID) -> Int {
+            cases.count { $0.isActive && $0.assignee == agent }
         }
 
         var waiting: Int { cases.count(where: \.waits) }
@@ -126,7 +126,7 @@ import Testing
     func noAgentIsGivenMoreThanThreeUnacceptedCases(seed: UInt64) {
         var centre = Centre(seed: seed)
         for agent in Self.agents {
-            centre.world.cluster.must(.putPrincipal(.agent(agent.rawValue)))
+            centre.world.cluster.must(.putUser(.agent(agent.rawValue)))
         }
         for _ in 0..<20 { centre.make() }
         centre.world.elect()
@@ -142,9 +142,9 @@ import Testing
     @Test func threeUnacceptedCasesHoldUpEmailButNoChat() throws {
         var centre = Centre(seed: 12)
         let anna = Self.agents[0]
-        var entry = DirectoryEntry.agent(anna.rawValue)
-        entry.caseMaximum = 10
-        centre.world.cluster.must(.putPrincipal(entry))
+        var entry = UserRecord.agent(anna.rawValue)
+        entry.caseLimit = 10
+        centre.world.cluster.must(.putUser(entry))
         for agent in Self.agents.dropFirst() {
             centre.world.cluster.must(.setPresence(agent, .away))
         }
@@ -236,12 +236,12 @@ import Testing
         #expect(centre.waiting == 1)
         var line = try #require(centre.world.board?.lanes.first)
         #expect(line.queue == QueueID("finnish") && line.obstacle == .skills)
-        var anna = DirectoryEntry.agent("anna")
+        var anna = UserRecord.agent("anna")
         anna.skills = ["suomi"]
-        centre.world.cluster.must(.putPrincipal(anna), .setPresence(anna.id, .away))
+        centre.world.cluster.must(.putUser(anna), .setPresence(anna.id, .away))
         centre.run(milliseconds: 1_000)
         line = try #require(centre.world.board?.lanes.first)
-        #expect(line.obstacle == .absent)
+        #expect(line.obstacle == .unavailable)
         centre.world.cluster.must(.setPresence(anna.id, .available))
         centre.run(milliseconds: 1_000)
         #expect(centre.waiting == 0 && centre.world.board?.lanes.isEmpty == true)
@@ -257,7 +257,7 @@ import Testing
         centre.run(milliseconds: 12_000)
         centre.make()
         centre.run(milliseconds: 2_000)
-        #expect(centre.waiting == 1 && centre.world.board?.lanes.first?.obstacle == .absent)
+        #expect(centre.waiting == 1 && centre.world.board?.lanes.first?.obstacle == .unavailable)
         #expect(centre.world.board?.agents.map(\.presence) == [.offline, .offline, .offline])
         centre.world.act(Self.agents[1])
         centre.run(milliseconds: 2_000)
@@ -337,14 +337,14 @@ import Testing
         #expect(centre.world.offers.map { $0.id == chat } == [isFirst])
     }
 
-    /// A case that returns to its queue because its owner is absent is offered before other cases
+    /// A case that returns to its queue because its assignee is absent is offered before other cases
     /// of the same priority. A case returned by an AI agent goes to a human.
     @Test func releasedCaseIsOfferedFirst() {
         var centre = Centre(seed: 10)
         let early = centre.make()
         let queues = [QueueID("default")]
-        let robot = Actor(id: PrincipalID("robot"), role: .aiAgent, queues: queues, sendsIn: queues)
-        let back = centre.make(.new(asOwner: true), by: robot)
+        let robot = Actor(id: UserID("robot"), role: .aiAgent, queues: queues, sendsIn: queues)
+        let back = centre.make(.new(asAssignee: true), by: robot)
         centre.act(.release(note: "Absent"), on: back, by: NaiveShard.system)
         centre.world.elect()
         centre.run(milliseconds: 2_000)
@@ -362,12 +362,12 @@ import Testing
         var centre = Centre(seed: 6)
         centre.world.elect()
         let id = centre.make(Self.widgetChat())
-        var rangAt: [PrincipalID] = []
+        var rangAt: [UserID] = []
         for _ in 1...2 {
             centre.world.run(milliseconds: 2_000)
-            rangAt.append(try #require(centre[id]?.owner))
+            rangAt.append(try #require(centre[id]?.assignee))
             #expect(centre[id]?.isRinging == true)
-            centre.world.run(milliseconds: SystemLimits.offerTimeDefault.milliseconds)
+            centre.world.run(milliseconds: SystemLimits.acceptTimeoutDefault.milliseconds)
         }
         #expect(rangAt[0] != rangAt[1])
         centre.world.run(milliseconds: 5_000)
@@ -388,6 +388,6 @@ import Testing
         let email = centre.make()
         centre.world.run(milliseconds: 2_000)
         #expect(centre[first]?.isRinging == true && centre[second]?.status == .new)
-        #expect(centre[email]?.owner == Self.agents[0])
+        #expect(centre[email]?.assignee == Self.agents[0])
     }
 }

@@ -12,11 +12,11 @@ import Testing
 /// Method: nodes report agent activity to the coordinator while the test controls the clock.
 @Suite(.short) struct PresenceTests {
     private struct Centre {
-        static let eva = PrincipalID("eva")
+        static let eva = UserID("eva")
         static let id = CaseID(tick: 1, shard: ShardID(0), sequence: 0)
         let times = PresenceTimes()
         var cluster = TestCluster.founded()
-        var book = PresenceBook()
+        var book = PresenceTracker()
         var logs: [PresenceLog]
         var isDown: Set<Int> = []
         var beganAt: [Timestamp]
@@ -25,7 +25,7 @@ import Testing
         init(nodes: Int = 1) {
             logs = [PresenceLog](repeating: PresenceLog(), count: nodes)
             beganAt = [Timestamp](repeating: now, count: nodes)
-            cluster.must(.putPrincipal(.agent("eva")), .putPrincipal(.agent("bo")))
+            cluster.must(.putUser(.agent("eva")), .putUser(.agent("bo")))
             book.begin(at: now)
         }
 
@@ -57,7 +57,7 @@ import Testing
             isDown.remove(node)
         }
 
-        mutating func act(_ id: PrincipalID = eva, at node: Int = 0, on typed: CaseID? = nil) {
+        mutating func act(_ id: UserID = eva, at node: Int = 0, on typed: CaseID? = nil) {
             guard logs[node].acted(id, on: typed, at: now),
                 let sign = logs[node].sign(of: id, at: now)
             else { return }
@@ -69,7 +69,7 @@ import Testing
             cluster.must(.setPresence(Self.eva, presence))
         }
 
-        func isThere(_ id: PrincipalID = eva) -> Bool {
+        func isThere(_ id: UserID = eva) -> Bool {
             book.absence(of: id, cluster.state, at: now) == nil
         }
 
@@ -150,7 +150,7 @@ import Testing
         var centre = Centre()
         centre.wait(1_200)
         #expect(!centre.isThere())
-        centre.book = PresenceBook()
+        centre.book = PresenceTracker()
         #expect(centre.isThere())
         centre.book.begin(at: centre.now)
         centre.wait(590)
@@ -209,8 +209,8 @@ import Testing
     func recentlyActiveAgentIsNeverAbsent(seed: UInt64) {
         var random = SeededGenerator(seed: seed)
         var centre = Centre(nodes: 3)
-        var lastAct: [PrincipalID: Timestamp] = [:]
-        let people = [Centre.eva, PrincipalID("bo")]
+        var lastAct: [UserID: Timestamp] = [:]
+        let people = [Centre.eva, UserID("bo")]
         var absences = 0
         for step in 0..<2_000 {
             let node = Int.random(in: 0..<3, using: &random)
@@ -225,7 +225,7 @@ import Testing
                 if Bool.random(using: &random) { centre.restart(node) }
                 centre.isDown.remove(node)
             case 8 where Int.random(in: 0..<10, using: &random) == 0:
-                centre.book = PresenceBook()
+                centre.book = PresenceTracker()
                 centre.book.begin(at: centre.now)
             default: break
             }

@@ -8,23 +8,23 @@ import Testing
 
 /// Tests the admin permission, staff addresses, the first account and the renewal of sessions.
 @Suite(.short) struct AccessTests {
-    private let eva = PrincipalID("eva")
-    private let sam = PrincipalID("sam")
+    private let eva = UserID("eva")
+    private let sam = UserID("sam")
 
     private func person(
-        _ id: PrincipalID,
+        _ id: UserID,
         _ role: Role = .agent,
         isAdmin: Bool = false,
         email: String = ""
-    ) -> DirectoryEntry {
-        DirectoryEntry(id: id, role: role, hasAdminPermission: isAdmin, email: email)
+    ) -> UserRecord {
+        UserRecord(id: id, role: role, hasAdminPermission: isAdmin, email: email)
     }
 
     private func token(_ id: String, _ kind: TokenKind, until end: Timestamp? = nil) -> NewToken {
         NewToken(
             id: id,
             secretHash: TestCluster.hash(id),
-            principal: eva,
+            user: eva,
             expiresAt: end,
             kind: kind
         )
@@ -50,7 +50,7 @@ import Testing
             FirstAccount(
                 account: person(eva, .supervisor, isAdmin: true, email: email),
                 token: token("first", .signIn),
-                settings: [NamedValue("centre-name", company)],
+                settings: [NamedValue("company-name", company)],
                 queueTitle: "Support"
             )
         )
@@ -62,14 +62,14 @@ import Testing
     func permissionAllowsWhatTheRoleAdminMay(role: Role) {
         var cluster = TestCluster.founded()
         let commands: [SystemCommand] = [
-            .put(TeamRecord(id: TeamID("t"))), .setSettings([NamedValue("centre-name", "T")]),
-            .issueToken(token("t1", .access)), .putPrincipal(person(eva, role, isAdmin: true)),
+            .put(TeamRecord(id: TeamID("t"))), .setSettings([NamedValue("company-name", "T")]),
+            .issueToken(token("t1", .access)), .putUser(person(eva, role, isAdmin: true)),
         ]
-        cluster.must(.putPrincipal(person(eva, role)))
+        cluster.must(.putUser(person(eva, role)))
         for command in commands {
             #expect(cluster.apply(command, by: eva).refusal == .forbidden(role: role))
         }
-        cluster.must(.putPrincipal(person(eva, role, isAdmin: true)))
+        cluster.must(.putUser(person(eva, role, isAdmin: true)))
         for command in commands { #expect(cluster.apply(command, by: eva).refusal == nil) }
     }
 
@@ -77,32 +77,32 @@ import Testing
     func onlyStaffHaveThePermissionOrAnAddress(role: Role) {
         var cluster = TestCluster.founded()
         for entry in [person(eva, role, isAdmin: true), person(eva, role, email: "e@example.com")] {
-            #expect(cluster.apply(.putPrincipal(entry)).refusal != nil)
+            #expect(cluster.apply(.putUser(entry)).refusal != nil)
         }
     }
 
     @Test func onlyAdminCannotLockThemselvesOut() {
         let address = "eva@example.com"
         let losses: [SystemCommand] = [
-            .removePrincipal(eva), .putPrincipal(person(eva, email: address)),
-            .putPrincipal(person(eva, isAdmin: true)),
-            .putPrincipal(person(eva, .reviewer, isAdmin: true, email: address)),
+            .removeUser(eva), .putUser(person(eva, email: address)),
+            .putUser(person(eva, isAdmin: true)),
+            .putUser(person(eva, .reviewer, isAdmin: true, email: address)),
         ]
         for loss in losses {
             var cluster = TestCluster.founded()
-            cluster.must(.putPrincipal(person(eva, isAdmin: true, email: address)))
+            cluster.must(.putUser(person(eva, isAdmin: true, email: address)))
             #expect(cluster.apply(loss, by: eva).refusal == .lastAdmin)
             var byScript = cluster
             #expect(byScript.apply(loss, by: TestCluster.admin).refusal == nil)
-            cluster.must(.putPrincipal(person(sam, isAdmin: true)))
+            cluster.must(.putUser(person(sam, isAdmin: true)))
             #expect(cluster.apply(loss, by: eva).refusal == nil)
         }
     }
 
     @Test func tokenOnDiskStaysAWayIn() {
         var cluster = TestCluster.founded()
-        cluster.must(.putPrincipal(person(eva, isAdmin: true)), .issueToken(token("t1", .access)))
-        #expect(cluster.apply(.removePrincipal(TestCluster.admin), by: eva).refusal == .lastAdmin)
+        cluster.must(.putUser(person(eva, isAdmin: true)), .issueToken(token("t1", .access)))
+        #expect(cluster.apply(.removeUser(TestCluster.admin), by: eva).refusal == .lastAdmin)
         #expect(cluster.apply(.revokeToken("t-root"), by: eva).refusal == .lastAdmin)
     }
 
@@ -110,19 +110,19 @@ import Testing
 
     @Test func addressFindsOnePersonInAnyLetterCase() throws {
         var cluster = TestCluster.founded()
-        cluster.must(.putPrincipal(person(eva, email: "Eva@Example.com")))
+        cluster.must(.putUser(person(eva, email: "Eva@Example.com")))
         #expect(try cluster.reloaded().staff(withEmail: "EVA@example.com")?.id == eva)
-        let second = SystemCommand.putPrincipal(person(sam, email: "eva@example.COM"))
-        #expect(cluster.apply(second).refusal == .exists(field: "principal.email", id: "eva"))
-        cluster.must(.removePrincipal(eva), second)
+        let second = SystemCommand.putUser(person(sam, email: "eva@example.COM"))
+        #expect(cluster.apply(second).refusal == .exists(field: "user.email", id: "eva"))
+        cluster.must(.removeUser(eva), second)
         #expect(cluster.state.staff(withEmail: "eva@example.com")?.id == sam)
     }
 
     @Test(arguments: ["help@example.com", "Help+eva@example.com"])
     func staffAddressIsNeverTheHelpDesks(address: String) {
-        let mailbox = MailboxRecord(address: "help@example.com", connectedAt: .zero)
-        let staff = SystemCommand.putPrincipal(person(eva, email: address))
-        for own in [queue(mailbox.address), .putMailbox(mailbox, queue: QueueID("default"))] {
+        let mailbox = MailboxRecord(email: "help@example.com", connectedAt: .zero)
+        let staff = SystemCommand.putUser(person(eva, email: address))
+        for own in [queue(mailbox.email), .putMailbox(mailbox, queue: QueueID("default"))] {
             for (first, second) in [(own, staff), (staff, own)] {
                 var cluster = TestCluster.founded()
                 cluster.must(first)
@@ -137,11 +137,11 @@ import Testing
     @Test func correctedAddressEndsTheInvitationAndItsSession() {
         var cluster = TestCluster.founded()
         cluster.must(
-            .putPrincipal(person(eva, email: "typo@example.com")),
+            .putUser(person(eva, email: "typo@example.com")),
             .issueToken(token("used", .signIn)),
             session("s1", from: "used"),
             .issueToken(token("sent", .signIn)),
-            .putPrincipal(person(eva, email: "eva@example.com"))
+            .putUser(person(eva, email: "eva@example.com"))
         )
         #expect(cluster.apply(session("s2", from: "sent")).refusal != nil)
         #expect(cluster.state.token("s1")?.isLive(at: cluster.now) == false)
@@ -155,7 +155,7 @@ import Testing
         cluster.must(setUp(), session("s1", from: "first"))
         let state = try cluster.reloaded()
         #expect(state == cluster.state && !state.awaitsSetup)
-        #expect(state.principal(eva)?.teams == [TeamID("default")])
+        #expect(state.user(eva)?.teams == [TeamID("default")])
         #expect(state.companyName == "Tallvik" && state.queues.map(\.title) == ["Support"])
         #expect(state.lastChange.number == 5)
         #expect(cluster.apply(setUp()).refusal == .alreadyInitialized)
@@ -170,9 +170,9 @@ import Testing
 
     @Test func anyAccountEndsSetupForGood() {
         var cluster = TestCluster.founded()
-        cluster.must(.putPrincipal(person(sam)))
+        cluster.must(.putUser(person(sam)))
         #expect(cluster.apply(setUp()).refusal == .alreadyInitialized)
-        cluster.must(.removePrincipal(sam))
+        cluster.must(.removeUser(sam))
         #expect(cluster.apply(setUp()).refusal == .alreadyInitialized)
     }
 
@@ -181,7 +181,7 @@ import Testing
     @Test func onlyALiveSessionFromALinkIsRenewed() {
         var cluster = TestCluster.founded()
         cluster.must(
-            .putPrincipal(person(eva)),
+            .putUser(person(eva)),
             .issueToken(token("link", .signIn)),
             session("s1", from: "link"),
             .issueToken(token("lasting", .access)),

@@ -8,16 +8,16 @@ import Testing
 
 @Suite(.short) struct ArticleTests {
     private var cluster = TestCluster.founded()
-    private let eva = PrincipalID("eva")
-    private let sam = PrincipalID("sam")
-    private let bot = PrincipalID("bot")
+    private let eva = UserID("eva")
+    private let sam = UserID("sam")
+    private let bot = UserID("bot")
     private let lamp = ArticleRecord(name: "lamp", title: "The lamp", text: "Change the fuse.")
 
     init() {
         cluster.must(
-            .putPrincipal(.agent("eva")),
-            .putPrincipal(DirectoryEntry(id: sam, role: .supervisor, teams: [TeamID("default")])),
-            .putPrincipal(DirectoryEntry(id: bot, role: .aiAgent, queues: [QueueID("default")]))
+            .putUser(.agent("eva")),
+            .putUser(UserRecord(id: sam, role: .supervisor, teams: [TeamID("default")])),
+            .putUser(UserRecord(id: bot, role: .aiAgent, queues: [QueueID("default")]))
         )
     }
 
@@ -42,13 +42,13 @@ import Testing
         }
         #expect(cluster.apply(same, by: sam).refusal == nil)
         #expect(cluster.apply(.addQuestion("No light?", article: "lamp"), by: sam).refusal == nil)
-        #expect(cluster.state.articles.map(\.changedBy) == [eva])
+        #expect(cluster.state.articles.map(\.updatedBy) == [eva])
         #expect(cluster.state.articlesVersion == 1)
 
         cluster.apply(.addQuestion("It is dark", article: "lamp"), by: sam)
         let stored = try #require(cluster.state.article("lamp"))
         #expect(stored.questions == ["No light?", "It is dark"])
-        #expect(stored.version == 2 && stored.changedBy == sam)
+        #expect(stored.version == 2 && stored.updatedBy == sam)
         #expect(cluster.state.directoryVersion == directoryVersion)
         #expect(try cluster.reloaded() == cluster.state)
     }
@@ -83,7 +83,7 @@ import Testing
         let forbidden = SystemRefusal.forbidden(role: .agent)
         #expect(cluster.apply(.put(lamp), by: eva).refusal == nil)
         #expect(cluster.apply(put { $0.isPublic = true }, by: eva).refusal == forbidden)
-        #expect(cluster.apply(put { $0.isAutomatic = true }, by: eva).refusal != nil)
+        #expect(cluster.apply(put { $0.aiApproved = true }, by: eva).refusal != nil)
         #expect(cluster.apply(.remove(.article, "lamp"), by: eva).refusal == forbidden)
         #expect(cluster.apply(put { $0.isPublic = true }, by: sam).refusal == nil)
         #expect(cluster.apply(.put(lamp), by: eva).refusal == forbidden)
@@ -100,8 +100,8 @@ import Testing
             ("title", put { $0.title = " " }), ("title", put { $0.title = long(257) }),
             ("language", put { $0.language = "Swedish" }),
             ("language", put { $0.language = "sv-" }),
-            ("is_automatic", put { $0.isAutomatic = true }),
-            ("is_automatic", put { ($0.isPublic, $0.isAutomatic, $0.text) = (true, true, "\n") }),
+            ("ai_approved", put { $0.aiApproved = true }),
+            ("ai_approved", put { ($0.isPublic, $0.aiApproved, $0.text) = (true, true, "\n") }),
             ("questions", put { $0.questions = (0...1_000).map { "\($0)" } }),
             ("questions", put { $0.questions = (0..<33).map { "\($0)" + long(1_000) } }),
         ]
@@ -118,8 +118,8 @@ import Testing
     }
 
     @Test mutating func oneAgentCannotTakeTheLastPlaces() {
-        let bo = PrincipalID("bo")
-        cluster.must(.putPrincipal(.agent("bo")))
+        let bo = UserID("bo")
+        cluster.must(.putUser(.agent("bo")))
         for number in 0..<SystemLimits.articlesOpenMax {
             let command = put { $0.name = "a\(number)" }
             #expect(cluster.apply(command, by: eva).refusal == nil)

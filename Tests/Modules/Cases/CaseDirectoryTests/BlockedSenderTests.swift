@@ -11,7 +11,7 @@ import Testing
     private var cluster = TestCluster.founded()
 
     init() {
-        cluster.must(.setSettings([NamedValue("mail-domains", "help.acme.example")]))
+        cluster.must(.setSettings([NamedValue("email-domains", "help.acme.example")]))
     }
 
     @Test func aNewClusterHasTheSpamFilter() throws {
@@ -36,7 +36,7 @@ import Testing
         }
         let state = try cluster.reloaded()
         func block(_ address: String, phone: String = "") -> String? {
-            state.block(of: Requester(principal: PrincipalID("x"), address: address, phone: phone))?
+            state.block(of: Requester(identity: UserID("x"), email: address, phone: phone))?
                 .name
         }
         #expect(block("Ann+news@example.org") == "ann@example.org")
@@ -65,10 +65,10 @@ import Testing
     @Test func spamBlocksNobodyWhoseAddressASpammerMayHaveBorrowed() {
         var cluster = cluster
         func sender(
-            _ principal: String,
+            _ user: String,
             _ change: (inout NewCase) -> Void = { _ in }
         ) -> String? {
-            let requester = Requester(principal: PrincipalID(principal), address: "ann@example.org")
+            let requester = Requester(identity: UserID(user), email: "ann@example.org")
             let record = CaseRecord(
                 id: Self.caseID,
                 requester: requester,
@@ -80,7 +80,7 @@ import Testing
                 requester: requester,
                 channel: .email,
                 firstMessage: CaseMessage(text: "", interaction: Interaction(channel: .email)),
-                queue: QueueFacts(id: record.queue, team: record.team)
+                queue: QueueRef(id: record.queue, team: record.team)
             )
             change(&new)
             return cluster.state.senderToBlock(of: record, createdAs: new)
@@ -88,12 +88,12 @@ import Testing
         let ann = "mailto:ann@example.org"
         // Staff typed the address, staff changed it, and a form passed it on.
         #expect(sender(ann) { $0.firstMessage.interaction?.channel = .api } == nil)
-        #expect(sender(ann) { $0.requester.principal = PrincipalID("mailto:bo@x.example") } == nil)
+        #expect(sender(ann) { $0.requester.identity = UserID("mailto:bo@x.example") } == nil)
         let form = NamedValue("through", "form@acme.example")
         #expect(sender(ann) { $0.firstMessage.interaction?.info = [form] } == nil)
         let unproved = NamedValue(Interaction.sender, Interaction.notProved)
         #expect(sender(ann) { $0.firstMessage.interaction?.info = [unproved] } != nil)
-        cluster.must(.setSettings([NamedValue("trusted-mail-server", "mx.acme.example")]))
+        cluster.must(.setSettings([NamedValue("trusted-email-server", "mx.acme.example")]))
         #expect(sender(ann) { $0.firstMessage.interaction?.info = [unproved] } == nil)
         #expect(sender("mailto:ann@example.org") == "ann@example.org")
         #expect(sender("tel:+46701234567") == "+46701234567")

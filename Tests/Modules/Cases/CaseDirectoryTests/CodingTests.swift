@@ -33,30 +33,30 @@ import Testing
                 team: TeamID("t"),
                 recipients: ["a@b"],
                 requiredSkills: ["sv"],
-                aiSendsUnseen: true,
+                aiAutoReply: true,
                 isAIFirst: true
             )
         ),
         .remove(QueueID("q")),
-        .putPrincipal(
-            DirectoryEntry(
-                id: PrincipalID("p"),
+        .putUser(
+            UserRecord(
+                id: UserID("p"),
                 role: .agent,
                 title: "P",
                 teams: [TeamID("t")],
                 queues: [QueueID("q")],
                 contacts: ["a@b"],
                 skills: ["sv"],
-                caseMaximum: 300
+                caseLimit: 300
             )
         ),
-        .removePrincipal(PrincipalID("p")),
-        .setPresence(PrincipalID("p"), .away),
+        .removeUser(UserID("p")),
+        .setPresence(UserID("p"), .away),
         .issueToken(
             NewToken(
                 id: "t",
                 secretHash: TestCluster.hash("t"),
-                principal: PrincipalID("p"),
+                user: UserID("p"),
                 expiresAt: TestCluster.start
             )
         ),
@@ -65,20 +65,20 @@ import Testing
             NewToken(
                 id: "s",
                 secretHash: TestCluster.hash("s"),
-                principal: PrincipalID("p"),
+                user: UserID("p"),
                 expiresAt: TestCluster.start + .days(30),
                 kind: .session,
                 begunWith: "t"
             )
         ),
-        .endSession(PrincipalID("p"), "s"), .renewSession("s"),
+        .endSession(UserID("p"), "s"), .renewSession("s"),
         .beginEpoch(epoch),
         .beginIncarnation(2),
         .planNight(number: 300, boundary: TestCluster.start, epoch: epoch),
         .nightShardDone(number: 300, shard: ShardID(3), epoch: epoch),
         .nightFinished(number: 300, epoch: epoch),
         .noticeShardDone(
-            principal: PrincipalID("p"),
+            user: UserID("p"),
             generation: 300,
             shard: ShardID(3),
             epoch: epoch
@@ -102,9 +102,9 @@ import Testing
     static func stamped(_ command: SystemCommand) -> StampedSystemCommand {
         StampedSystemCommand(
             at: TestCluster.start,
-            by: PrincipalID("root"),
+            by: UserID("root"),
             scope: IdempotencyScope(
-                principal: PrincipalID("root"),
+                user: UserID("root"),
                 method: "/m",
                 key: "k",
                 requestHash: TestCluster.hash("r")
@@ -174,7 +174,7 @@ import Testing
 @Suite(.short) struct RecordTests {
     private func rows() -> [(SystemRecordKey, [UInt8])] {
         var cluster = TestCluster.founded()
-        cluster.ask(.putPrincipal(.agent("anna")), key: "k")
+        cluster.ask(.putUser(.agent("anna")), key: "k")
         return cluster.rows.map { ($0.key, $0.value) }
     }
 

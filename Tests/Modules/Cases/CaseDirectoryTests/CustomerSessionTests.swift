@@ -8,8 +8,8 @@ import Testing
 
 /// The token key, and the record of customers' sessions that have ended.
 @Suite(.short) struct CustomerSessionTests {
-    private let ann = PrincipalID("mailto:ann@example.com")
-    private let bo = PrincipalID("mailto:bo@example.com")
+    private let ann = UserID("mailto:ann@example.com")
+    private let bo = UserID("mailto:bo@example.com")
 
     private func session(_ id: Int, in state: SystemState) -> CustomerSession {
         CustomerSession(id: UInt64(id), serial: state.sessionSerial)
@@ -21,7 +21,7 @@ import Testing
         var ended: [CustomerSession] = []
         for number in 1...3 * SystemLimits.signOutsPerCustomerMax {
             let (tagged, next) = (
-                PrincipalID("mailto:ann+\(number)@example.com"), session(number, in: cluster.state)
+                UserID("mailto:ann+\(number)@example.com"), session(number, in: cluster.state)
             )
             #expect(!cluster.state.hasEnded(next, of: tagged))
             cluster.must(.endCustomerSessions(EndedSessions.customer(tagged), only: next))
@@ -41,7 +41,7 @@ import Testing
         _ = state.endSessions(of: EndedSessions.customer(ann), only: nil)
         #expect(state.hasEnded(erased, of: ann) && !state.hasEnded(erased, of: bo))
         for number in 0..<SystemLimits.endedSessionsMax {
-            let stranger = EndedSessions.customer(PrincipalID("mailto:\(number)@example.org"))
+            let stranger = EndedSessions.customer(UserID("mailto:\(number)@example.org"))
             _ = state.endSessions(of: stranger, only: nil)
         }
         #expect(state.endedSessionTable.count <= SystemLimits.endedSessionsMax)
@@ -57,16 +57,16 @@ import Testing
     @Test func aRotationIsAuditedWithoutItsKey() throws {
         var cluster = TestCluster.founded()
         let key = [UInt8](repeating: 0xAB, count: 32)
-        #expect(cluster.apply(.rotateTokenKey(key), by: PrincipalID("root")).refusal == nil)
+        #expect(cluster.apply(.rotateTokenKey(key), by: UserID("root")).refusal == nil)
         #expect(try cluster.reloaded().tokenKey == key)
         let changes = cluster.rows.filter { $0.key.kind == RecordKind.change.rawValue }
-        let change = try DirectoryChangeRecord(record: try #require(changes.first).value)
+        let change = try AuditEventRecord(record: try #require(changes.first).value)
         #expect(change.subject == .tokenKey)
         #expect(try change.content.after == SystemRecord.tokenKey(TokenKey(rotations: 1)))
     }
 
     @Test func aRestoredAccountLosesWhatItLostLaterAndGainsNothing() {
-        let agent = DirectoryEntry(id: PrincipalID("eva"), role: .agent, email: "eva@example.com")
+        let agent = UserRecord(id: UserID("eva"), role: .agent, email: "eva@example.com")
         var boss = agent
         (boss.role, boss.hasAdminPermission) = (.supervisor, true)
         #expect(boss.limited(by: agent) == agent)

@@ -30,20 +30,20 @@ import Testing
         )
         #expect(state.queue(QueueID("faktura"))?.requiredSkills == ["billing", "sv"])
         func route(_ recipients: [String], _ channel: CaseChannel) -> String? {
-            state.queueFacts(forRecipients: recipients, channel: channel)?.id.rawValue
+            state.queueRef(forRecipients: recipients, channel: channel)?.id.rawValue
         }
         #expect(route(["x@y.z", "FAKTURA@example.COM"], .email) == "faktura")
         #expect(route(["Faktura+77+x@example.com"], .email) == "faktura")
         #expect(route(["+faktura@example.com", "faktura@x+y.example.com"], .email) == "default")
         #expect(state.isOwn(address: "faktura+77@example.com"))
-        #expect(route(["+46 (8) 1234567"], .call) == "faktura")
+        #expect(route(["+46 (8) 1234567"], .phone) == "faktura")
         #expect(route(["shop"], .chat) == "faktura")
         #expect(route(["widget:shop"], .chat) == "faktura")
         #expect(route(["mailto:faktura@example.com"], .api) == "faktura")
         #expect(route(["shop"], .email) == "default")
-        #expect(route([], .call) == "default")
+        #expect(route([], .phone) == "default")
         #expect(
-            state.queueFacts(forRecipients: ["shop"], channel: .chat)?.team.rawValue == "kundtjänst"
+            state.queueRef(forRecipients: ["shop"], channel: .chat)?.team.rawValue == "kundtjänst"
         )
     }
 
@@ -52,17 +52,17 @@ import Testing
         var cluster = TestCluster.founded()
         let queues = ["a", "b"].map { QueueID($0) }
         func put(_ id: QueueID, _ sends: Bool) {
-            let queue = WorkQueue(id: id, team: TeamID("default"), aiSendsUnseen: sends)
+            let queue = WorkQueue(id: id, team: TeamID("default"), aiAutoReply: sends)
             cluster.must(.put(queue))
         }
         for (id, sends) in zip(queues, [false, true]) { put(id, sends) }
         cluster.must(
-            .putPrincipal(DirectoryEntry(id: PrincipalID("bot"), role: .aiAgent, queues: queues))
+            .putUser(UserRecord(id: UserID("bot"), role: .aiAgent, queues: queues))
         )
-        #expect(cluster.state.actor(PrincipalID("bot"))?.sendsIn == [queues[1]])
+        #expect(cluster.state.actor(UserID("bot"))?.sendsIn == [queues[1]])
         put(queues[0], true)
         put(queues[1], false)
-        #expect(cluster.state.actor(PrincipalID("bot"))?.sendsIn == [queues[0]])
+        #expect(cluster.state.actor(UserID("bot"))?.sendsIn == [queues[0]])
     }
 
     @Test func referencedEntriesCannotBeRemoved() {
@@ -71,16 +71,16 @@ import Testing
             .put(TeamRecord(id: TeamID("a"))),
             .put(TeamRecord(id: TeamID("b"))),
             .put(WorkQueue(id: QueueID("q"), team: TeamID("a"))),
-            .putPrincipal(.agent("anna", teams: ["b"])),
-            .putPrincipal(
-                DirectoryEntry(id: PrincipalID("bot"), role: .aiAgent, queues: [QueueID("q")])
+            .putUser(.agent("anna", teams: ["b"])),
+            .putUser(
+                UserRecord(id: UserID("bot"), role: .aiAgent, queues: [QueueID("q")])
             )
         )
         let refusals: [(SystemCommand, SystemRefusal)] = [
             (.remove(TeamID("a")), .inUse(field: "name", id: "a", by: "queue q")),
-            (.remove(TeamID("b")), .inUse(field: "name", id: "b", by: "principal anna")),
+            (.remove(TeamID("b")), .inUse(field: "name", id: "b", by: "user anna")),
             (.remove(TeamID("c")), .notFound(field: "name", id: "c")),
-            (.remove(QueueID("q")), .inUse(field: "name", id: "q", by: "principal bot")),
+            (.remove(QueueID("q")), .inUse(field: "name", id: "q", by: "user bot")),
             (.remove(QueueID("x")), .notFound(field: "name", id: "x")),
             (
                 .remove(QueueID("default")),
@@ -89,8 +89,8 @@ import Testing
         ]
         for (command, refusal) in refusals { #expect(cluster.apply(command).refusal == refusal) }
         cluster.must(
-            .removePrincipal(PrincipalID("bot")),
-            .removePrincipal(PrincipalID("anna")),
+            .removeUser(UserID("bot")),
+            .removeUser(UserID("anna")),
             .remove(QueueID("q")),
             .remove(TeamID("a")),
             .remove(TeamID("b"))
@@ -98,59 +98,59 @@ import Testing
         #expect(cluster.state.teams.map(\.id.rawValue) == ["default"])
     }
 
-    static let badEntries: [(SystemRefusal, @Sendable (inout DirectoryEntry) -> Void)] = [
-        (.invalid(field: "principal.name", reason: "is empty"), { $0.id = PrincipalID("") }),
+    static let badEntries: [(SystemRefusal, @Sendable (inout UserRecord) -> Void)] = [
+        (.invalid(field: "user.name", reason: "is empty"), { $0.id = UserID("") }),
         (
-            .invalid(field: "principal.name", reason: "must not begin with mailto:"),
-            { $0.id = PrincipalID("mailto:a@b") }
+            .invalid(field: "user.name", reason: "must not begin with mailto:"),
+            { $0.id = UserID("mailto:a@b") }
         ),
         (
-            .tooLong(field: "principal.name", limit: 320),
-            { $0.id = PrincipalID(String(repeating: "a", count: 321)) }
+            .tooLong(field: "user.name", limit: 320),
+            { $0.id = UserID(String(repeating: "a", count: 321)) }
         ),
         (
-            .tooLong(field: "principal.display_name", limit: 256),
+            .tooLong(field: "user.display_name", limit: 256),
             { $0.title = String(repeating: "a", count: 257) }
         ),
         (
-            .invalid(field: "principal.display_name", reason: "has a control character"),
+            .invalid(field: "user.display_name", reason: "has a control character"),
             { $0.title = "a\nb" }
         ),
         (
-            .invalid(field: "principal.role", reason: "is the coordinator's own"),
+            .invalid(field: "user.role", reason: "is the coordinator's own"),
             { $0.role = .system }
         ),
         (
-            .invalid(field: "principal.teams", reason: "does not go with the role aiAgent"),
+            .invalid(field: "user.teams", reason: "does not go with the role aiAgent"),
             { $0.role = .aiAgent }
         ),
         (
-            .invalid(field: "principal.queues", reason: "does not go with the role agent"),
+            .invalid(field: "user.queues", reason: "does not go with the role agent"),
             { $0.queues = [QueueID("default")] }
         ),
         (
-            .invalid(field: "principal.addresses", reason: "does not go with the role agent"),
+            .invalid(field: "user.addresses", reason: "does not go with the role agent"),
             { $0.contacts = ["a@b"] }
         ),
         (
-            .invalid(field: "principal.skills", reason: "does not go with the role reviewer"),
+            .invalid(field: "user.skills", reason: "does not go with the role reviewer"),
             {
                 $0.role = .reviewer
                 $0.skills = ["sv"]
             }
         ),
         (
-            .invalid(field: "principal.maximum", reason: "does not go with the role reviewer"),
+            .invalid(field: "user.maximum", reason: "does not go with the role reviewer"),
             { $0.role = .reviewer }
         ),
         (
-            .invalid(field: "principal.maximum", reason: "takes 0 to 1000"),
-            { $0.caseMaximum = 1_001 }
+            .invalid(field: "user.maximum", reason: "takes 0 to 1000"),
+            { $0.caseLimit = 1_001 }
         ),
-        (.notFound(field: "principal.teams", id: "x"), { $0.teams = [TeamID("x")] }),
+        (.notFound(field: "user.teams", id: "x"), { $0.teams = [TeamID("x")] }),
         (
             .invalid(
-                field: "principal.skills",
+                field: "user.skills",
                 reason: "takes letters, digits and ASCII signs without spaces or combining marks"
             ),
             { $0.skills = ["two words"] }
@@ -160,11 +160,11 @@ import Testing
     @Test(arguments: badEntries.indices)
     func badEntriesNameTheField(position: Int) {
         let (expected, spoil) = Self.badEntries[position]
-        var entry = DirectoryEntry.agent("anna")
+        var entry = UserRecord.agent("anna")
         spoil(&entry)
         var cluster = TestCluster.founded()
         let before = cluster.state.directoryVersion
-        #expect(cluster.apply(.putPrincipal(entry)).refusal == expected)
+        #expect(cluster.apply(.putUser(entry)).refusal == expected)
         #expect(cluster.state.directoryVersion == before)
     }
 
@@ -216,7 +216,7 @@ import Testing
     @Test func requestersAreMatchedByVerifiedContacts() {
         var cluster = TestCluster.founded()
         cluster.must(
-            .putPrincipal(.requester("kund-1", contacts: ["Kund@Example.com", "+46701234567"]))
+            .putUser(.requester("kund-1", contacts: ["Kund@Example.com", "+46701234567"]))
         )
         let state = cluster.state
         #expect(state.requester(forAddress: "kund@EXAMPLE.com")?.rawValue == "kund-1")
@@ -227,15 +227,15 @@ import Testing
         #expect(state.requester(forAddress: "no address") == nil)
         #expect(state.requester(forPhone: "0701234567") == nil)
         let taken = cluster.apply(
-            .putPrincipal(.requester("kund-2", contacts: ["kund@example.com"]))
+            .putUser(.requester("kund-2", contacts: ["kund@example.com"]))
         )
-        #expect(taken.refusal == .exists(field: "principal.addresses", id: "kund-1"))
+        #expect(taken.refusal == .exists(field: "user.addresses", id: "kund-1"))
         cluster.must(
-            .putPrincipal(.requester("kund-1", contacts: ["+46701234567"])),
-            .putPrincipal(.requester("kund-2", contacts: ["kund@example.com"]))
+            .putUser(.requester("kund-1", contacts: ["+46701234567"])),
+            .putUser(.requester("kund-2", contacts: ["kund@example.com"]))
         )
         #expect(cluster.state.requester(forAddress: "kund@example.com")?.rawValue == "kund-2")
-        cluster.must(.removePrincipal(PrincipalID("kund-2")))
+        cluster.must(.removeUser(UserID("kund-2")))
         let loose = cluster.state.requester(forAddress: "kund@example.com")
         #expect(loose?.rawValue == "mailto:kund@example.com")
     }
@@ -243,26 +243,26 @@ import Testing
     @Test func lastAdminCannotBeRemovedOrDemoted() {
         var cluster = TestCluster.founded()
         let root = TestCluster.admin
-        #expect(cluster.apply(.removePrincipal(root)).refusal == .lastAdmin)
-        let demoted = DirectoryEntry(id: root, role: .supervisor)
-        #expect(cluster.apply(.putPrincipal(demoted)).refusal == .lastAdmin)
-        let second = PrincipalID("root2")
-        cluster.must(.putPrincipal(DirectoryEntry(id: second, role: .admin)))
+        #expect(cluster.apply(.removeUser(root)).refusal == .lastAdmin)
+        let demoted = UserRecord(id: root, role: .supervisor)
+        #expect(cluster.apply(.putUser(demoted)).refusal == .lastAdmin)
+        let second = UserID("root2")
+        cluster.must(.putUser(UserRecord(id: second, role: .admin)))
         // The first admin still cannot be demoted or removed, because the second admin has no token
         // to sign in with yet.
-        #expect(cluster.apply(.putPrincipal(demoted)).refusal == .lastAdmin)
-        #expect(cluster.apply(.removePrincipal(root)).refusal == .lastAdmin)
-        let token = NewToken(id: "t-2", secretHash: TestCluster.hash("2"), principal: second)
-        cluster.must(.issueToken(token), .putPrincipal(demoted))
-        #expect(cluster.apply(.removePrincipal(second)).refusal == .lastAdmin)
+        #expect(cluster.apply(.putUser(demoted)).refusal == .lastAdmin)
+        #expect(cluster.apply(.removeUser(root)).refusal == .lastAdmin)
+        let token = NewToken(id: "t-2", secretHash: TestCluster.hash("2"), user: second)
+        cluster.must(.issueToken(token), .putUser(demoted))
+        #expect(cluster.apply(.removeUser(second)).refusal == .lastAdmin)
     }
 
     @Test func puttingTheSameAgainChangesNothing() {
         var cluster = TestCluster.founded()
-        cluster.must(.putPrincipal(.agent("anna")))
+        cluster.must(.putUser(.agent("anna")))
         let version = cluster.state.directoryVersion
         cluster.must(
-            .putPrincipal(.agent("anna", teams: ["default", "default"])),
+            .putUser(.agent("anna", teams: ["default", "default"])),
             .put(TeamRecord(id: TeamID("default"))),
             .put(WorkQueue(id: QueueID("default"), team: TeamID("default")))
         )
@@ -273,12 +273,12 @@ import Testing
     /// that name would inherit the former user's cases.
     @Test func userNameIsNeverReused() throws {
         var cluster = TestCluster.founded()
-        let anna = PrincipalID("anna")
-        let requester = DirectoryEntry(id: anna, role: .requester, contacts: ["anna@example.com"])
-        cluster.must(.putPrincipal(requester), .removePrincipal(anna))
+        let anna = UserID("anna")
+        let requester = UserRecord(id: anna, role: .requester, contacts: ["anna@example.com"])
+        cluster.must(.putUser(requester), .removeUser(anna))
         for role in [Role.requester, .agent] {
-            let again = cluster.apply(.putPrincipal(DirectoryEntry(id: anna, role: role))).refusal
-            guard case .invalid(field: "principal.name", _) = again else {
+            let again = cluster.apply(.putUser(UserRecord(id: anna, role: role))).refusal
+            guard case .invalid(field: "user.name", _) = again else {
                 Issue.record("\(role): \(String(describing: again))")
                 return
             }
@@ -286,61 +286,61 @@ import Testing
         #expect(try cluster.reloaded() == cluster.state)
         #expect(cluster.state.hasKnown(anna))
         // A removed user's mail address can be reused, although their name cannot.
-        let other = DirectoryEntry(
-            id: PrincipalID("anna2"),
+        let other = UserRecord(
+            id: UserID("anna2"),
             role: .requester,
             contacts: ["anna@example.com"]
         )
-        cluster.must(.putPrincipal(other))
+        cluster.must(.putUser(other))
     }
 
     @Test func presence() {
         var cluster = TestCluster.founded()
-        let anna = PrincipalID("anna")
+        let anna = UserID("anna")
         cluster.must(
-            .putPrincipal(.agent("anna")),
-            .putPrincipal(.agent("bo")),
-            .putPrincipal(DirectoryEntry(id: PrincipalID("eva"), role: .supervisor))
+            .putUser(.agent("anna")),
+            .putUser(.agent("bo")),
+            .putUser(UserRecord(id: UserID("eva"), role: .supervisor))
         )
-        #expect(cluster.state.agentFacts(anna)?.isAvailable == false)
+        #expect(cluster.state.agentInfo(anna)?.isAvailable == false)
         #expect(cluster.apply(.setPresence(anna, .available), by: anna).refusal == nil)
-        #expect(cluster.state.agentFacts(anna)?.isAvailable == true)
-        let bo = cluster.apply(.setPresence(anna, .away), by: PrincipalID("bo")).refusal
+        #expect(cluster.state.agentInfo(anna)?.isAvailable == true)
+        let bo = cluster.apply(.setPresence(anna, .away), by: UserID("bo")).refusal
         #expect(bo == .forbidden(role: .agent))
-        let eva = cluster.apply(.setPresence(anna, .away), by: PrincipalID("eva")).refusal
+        let eva = cluster.apply(.setPresence(anna, .away), by: UserID("eva")).refusal
         #expect(eva == nil)
         #expect(cluster.state.presence(of: anna) == .away)
         let nobody = cluster.apply(.setPresence(TestCluster.admin, .away)).refusal
         #expect(nobody == .notFound(field: "name", id: "root"))
-        cluster.must(.removePrincipal(anna))
+        cluster.must(.removeUser(anna))
         #expect(cluster.state.presences.isEmpty)
-        #expect(cluster.state.agentFacts(anna) == nil)
+        #expect(cluster.state.agentInfo(anna) == nil)
     }
 
     @Test func rightsAreCheckedWhenApplied() {
         var cluster = TestCluster.founded()
-        let anna = PrincipalID("anna")
-        cluster.must(.putPrincipal(.agent("anna")))
+        let anna = UserID("anna")
+        cluster.must(.putUser(.agent("anna")))
         let team = SystemCommand.put(TeamRecord(id: TeamID("x")))
         #expect(cluster.apply(team, by: anna).refusal == .forbidden(role: .agent))
         #expect(cluster.apply(team, by: TestCluster.admin).refusal == nil)
-        let ghost = cluster.apply(team, by: PrincipalID("ghost")).refusal
-        #expect(ghost == .notFound(field: "principal", id: "ghost"))
+        let ghost = cluster.apply(team, by: UserID("ghost")).refusal
+        #expect(ghost == .notFound(field: "user", id: "ghost"))
         let internalOnly = cluster.apply(.beginEpoch(cluster.epoch), by: TestCluster.admin).refusal
         #expect(internalOnly == .forbidden(role: .admin))
     }
 }
 
-@Suite(.short) struct OwnerNoticeTests {
-    private let anna = PrincipalID("anna")
+@Suite(.short) struct AssigneeNoticeTests {
+    private let anna = UserID("anna")
 
-    @Test func everyShardIsNotifiedOfOwnerGoneAndBack() throws {
+    @Test func everyShardIsNotifiedOfAssigneeGoneAndBack() throws {
         var cluster = TestCluster.founded(shards: 3)
-        cluster.must(.putPrincipal(.agent("anna")))
+        cluster.must(.putUser(.agent("anna")))
         #expect(cluster.state.notices.isEmpty)
-        cluster.must(.putPrincipal(DirectoryEntry(id: anna, role: .reviewer)))
+        cluster.must(.putUser(UserRecord(id: anna, role: .reviewer)))
         let gone = try #require(cluster.state.pendingNotices.first)
-        #expect(gone.kind == .gone && gone.principal == anna)
+        #expect(gone.kind == .gone && gone.user == anna)
         for shard in 0..<UInt16(3) {
             #expect(cluster.state.pendingNotices.count == 1)
             cluster.must(done(gone, shard, cluster), done(gone, shard, cluster))
@@ -349,7 +349,7 @@ import Testing
         #expect(cluster.state.notices.count == 1)
         #expect(try cluster.reloaded() == cluster.state)
 
-        cluster.must(.putPrincipal(.agent("anna")))
+        cluster.must(.putUser(.agent("anna")))
         let back = try #require(cluster.state.pendingNotices.first)
         #expect(back.kind == .back && back.generation > gone.generation)
         // A late confirmation of the agent's removal is ignored, because the agent has since been
@@ -362,36 +362,36 @@ import Testing
 
     @Test func changeToANonOwningRoleCreatesAGoneNotice() {
         var cluster = TestCluster.founded()
-        cluster.must(.putPrincipal(.agent("anna")), .setPresence(anna, .available))
-        cluster.must(.putPrincipal(DirectoryEntry(id: anna, role: .reviewer)))
+        cluster.must(.putUser(.agent("anna")), .setPresence(anna, .available))
+        cluster.must(.putUser(UserRecord(id: anna, role: .reviewer)))
         #expect(cluster.state.pendingNotices.map(\.kind) == [.gone])
         #expect(cluster.state.presence(of: anna) == .offline)
-        cluster.must(.putPrincipal(DirectoryEntry(id: anna, role: .supervisor)))
+        cluster.must(.putUser(UserRecord(id: anna, role: .supervisor)))
         #expect(cluster.state.pendingNotices.map(\.kind) == [.back])
-        cluster.must(.removePrincipal(anna))
+        cluster.must(.removeUser(anna))
         #expect(cluster.state.pendingNotices.map(\.kind) == [.gone])
     }
 
     @Test func removingARequesterCreatesNoNotice() {
         var cluster = TestCluster.founded()
         cluster.must(
-            .putPrincipal(.requester("r", contacts: ["a@b"])),
-            .removePrincipal(PrincipalID("r"))
+            .putUser(.requester("r", contacts: ["a@b"])),
+            .removeUser(UserID("r"))
         )
         #expect(cluster.state.notices.isEmpty)
-        let unknown = cluster.apply(.removePrincipal(PrincipalID("r"))).refusal
+        let unknown = cluster.apply(.removeUser(UserID("r"))).refusal
         #expect(unknown == .notFound(field: "name", id: "r"))
     }
 
     private func done(
-        _ notice: OwnerNotice,
+        _ notice: AssigneeNotice,
         _ shard: UInt16,
         _ cluster: TestCluster
     )
         -> SystemCommand
     {
         .noticeShardDone(
-            principal: notice.principal,
+            user: notice.user,
             generation: notice.generation,
             shard: ShardID(shard),
             epoch: cluster.epoch

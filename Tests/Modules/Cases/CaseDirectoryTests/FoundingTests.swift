@@ -14,7 +14,7 @@ import Testing
         #expect(state.shardMap.allSatisfy { $0.voters == [NodeID(1)] && $0.isSettled })
         #expect(state.cluster?.createdAt == cluster.now)
         #expect(state.activeMembers.map(\.id) == [NodeID(1)])
-        #expect(state.queueFacts(forRecipients: ["a@b"], channel: .email)?.id.rawValue == "default")
+        #expect(state.queueRef(forRecipients: ["a@b"], channel: .email)?.id.rawValue == "default")
         let actor = state.authenticate(tokenHash: TestCluster.hash("root"), at: cluster.now)
         #expect(actor?.role == .admin && actor?.id == TestCluster.admin)
         #expect(try cluster.reloaded() == state)
@@ -52,8 +52,8 @@ import Testing
         ("member.peer_address", { $0.members[0].peerAddress = "nowhere" }),
         ("member.client_address", { $0.members[0].clientAddress = "host:0" }),
         ("member.version_known", { $0.members[0].versionKnown = 5 }),
-        ("admin", { $0.admin = PrincipalID("") }),
-        ("admin_token.principal", { $0.adminToken.principal = PrincipalID("other") }),
+        ("admin", { $0.admin = UserID("") }),
+        ("admin_token.user", { $0.adminToken.user = UserID("other") }),
         ("token.expires_at", { $0.adminToken.expiresAt = .zero }),
     ]
 
@@ -257,7 +257,7 @@ import Testing
             .beginEpoch(old),
             .placeShards([], epoch: old),
             .planNight(number: 1, boundary: cluster.now, epoch: old),
-            .noticeShardDone(principal: root, generation: 1, shard: shard, epoch: old),
+            .noticeShardDone(user: root, generation: 1, shard: shard, epoch: old),
         ]
         for command in commands { #expect(cluster.apply(command).refusal == stale) }
         cluster.advance(.seconds(1))

@@ -64,15 +64,15 @@ import Testing
         #expect(cluster.rows.keys.count { $0.kind == kind } == 4)
     }
 
-    /// Returns a cluster whose table of results is full of one principal's keys.
+    /// Returns a cluster whose table of results is full of one user's keys.
     private func filled(by name: String) -> TestCluster {
         var cluster = TestCluster.founded()
         let token = NewToken(
             id: "t-eve",
             secretHash: TestCluster.hash("eve"),
-            principal: PrincipalID("eve")
+            user: UserID("eve")
         )
-        cluster.must(.putPrincipal(.agent("eve")), .putPrincipal(.agent("bo")), .issueToken(token))
+        cluster.must(.putUser(.agent("eve")), .putUser(.agent("bo")), .issueToken(token))
         let holder = TestCluster.hash(name).prefix64
         for number in 0..<SystemLimits.resultsMax {
             cluster.advance(TimeSpan(milliseconds: 1))
@@ -91,8 +91,8 @@ import Testing
     @Test func aFullTableRefusesOnlyCallersAboveTheirShare() {
         var cluster = filled(by: "eve")
         func goAway(_ name: String, key: String) -> SystemRefusal? {
-            let id = PrincipalID(name)
-            let scope = IdempotencyScope(principal: id, method: "/m", key: key, requestHash: .zero)
+            let id = UserID(name)
+            let scope = IdempotencyScope(user: id, method: "/m", key: key, requestHash: .zero)
             return cluster.apply(.setPresence(id, .away), by: id, scope: scope).refusal
         }
         #expect(goAway("eve", key: "1") == .tooMany(field: "idempotency keys", limit: 100_000))
@@ -114,9 +114,9 @@ import Testing
 
     @Test func badScopes() {
         var cluster = TestCluster.founded()
-        func scope(_ principal: String, _ method: String, _ key: String) -> IdempotencyScope {
+        func scope(_ user: String, _ method: String, _ key: String) -> IdempotencyScope {
             IdempotencyScope(
-                principal: PrincipalID(principal),
+                user: UserID(user),
                 method: method,
                 key: key,
                 requestHash: .zero
@@ -126,7 +126,7 @@ import Testing
         let admin = TestCluster.admin
         let foreign = cluster.apply(team, by: admin, scope: scope("other", "/m", "k")).refusal
         #expect(
-            foreign == .invalid(field: "principal", reason: "is not the one whose key it is")
+            foreign == .invalid(field: "user", reason: "is not the one whose key it is")
         )
         let method = cluster.apply(team, by: admin, scope: scope("root", long, "k")).refusal
         #expect(method == .tooLong(field: "method", limit: 128))

@@ -15,11 +15,11 @@ import Testing
         var webhook = WebhookRecord(
             name: "crm",
             url: "https://crm.example",
-            principal: "eva",
+            user: "eva",
             secret: [7]
         )
         webhook.progress = .init(incarnation: 1, positions: [5, 5])
-        cluster.must(.putPrincipal(.agent("eva")), .put(webhook))
+        cluster.must(.putUser(.agent("eva")), .put(webhook))
     }
 
     @Test mutating func positionsFallOnlyAfterARestore() throws {
@@ -35,7 +35,7 @@ import Testing
     }
 
     @Test mutating func aLateReportDoesNotUndoASkip() {
-        let failure = WebhookDelivery(eventID: "evt_1_1_6", attempt: 4, problem: "no")
+        let failure = WebhookDelivery(eventID: "evt_1_1_6", attempt: 4, error: "no")
         let report = SystemCommand.advanceWebhook(
             "crm",
             .init(incarnation: 1, positions: [5, 5], failing: [failure])
@@ -48,7 +48,7 @@ import Testing
     }
 
     @Test mutating func aSetAsideEventIsStoredOnceAndLeavesForGood() throws {
-        let refused = WebhookDelivery(eventID: "evt_1_1_6", attempt: 3, problem: "no")
+        let refused = WebhookDelivery(eventID: "evt_1_1_6", attempt: 3, error: "no")
         var report = WebhookProgress(incarnation: 1, positions: [5, 6])
         report.setAside = [refused]
         cluster.must(.advanceWebhook("crm", report), .advanceWebhook("crm", report))
@@ -71,7 +71,7 @@ import Testing
     }
 
     @Test mutating func theRemovalOfAWebhooksAccountIsAProblem() {
-        cluster.must(.removePrincipal(PrincipalID("eva")))
+        cluster.must(.removeUser(UserID("eva")))
         #expect(cluster.state.webhookProblems.count == 1)
     }
 

@@ -27,11 +27,11 @@ import Testing
 
     /// Snapshots and backups are made of these rows.
     @Test mutating func theLogoIsARowOfTheSystemGroupAndTheAuditLogKeepsOnlyItsDigest() throws {
-        cluster.must(.put(LogoRecord(mediaType: "image/png", content: [1, 2, 3])))
+        cluster.must(.put(LogoRecord(contentType: "image/png", content: [1, 2, 3])))
         let stored = try #require(try cluster.reloaded().logo)
         #expect(stored.content == [1, 2, 3] && stored.path == "/brand/logo/039058c6f2c0cb49")
         #expect(stored.withoutSecrets.content.isEmpty && stored.withoutSecrets.path == stored.path)
-        let svg = LogoRecord(mediaType: "image/svg+xml", content: [1])
+        let svg = LogoRecord(contentType: "image/svg+xml", content: [1])
         let refusal = cluster.apply(.put(svg)).refusal
         #expect(refusal != nil)
         cluster.must(.removeLogo)

@@ -49,6 +49,6 @@ import Testing
             Issue.record("the queue was removed")
             return
         }
-        cluster.must(.remove(.reply, "M"), .remove(queue))
+        cluster.must(.remove(.savedReply, "M"), .remove(queue))
     }
 }

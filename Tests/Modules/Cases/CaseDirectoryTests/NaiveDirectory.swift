@@ -11,16 +11,16 @@ struct NaiveDirectory {
         [String: (role: Role, teams: Set<String>, queues: Set<String>, contacts: Set<String>)] = [
             "root": (.admin, [], [], [])
         ]
-    var tokens: [String: (hash: String, principal: String, role: Role, isLive: Bool)] = [
+    var tokens: [String: (hash: String, user: String, role: Role, isLive: Bool)] = [
         "t-root": ("root", "root", .admin, true)
     ]
     /// The email address of each staff member who has one.
     var emails: [String: String] = [:]
     var presence: [String: Presence] = [:]
-    /// For each principal: whether they were removed or added again, and which shards have been
+    /// For each user: whether they were removed or added again, and which shards have been
     /// notified of that.
     var notices: [String: (isGone: Bool, told: Set<Int>)] = [:]
-    /// The names of removed principals.
+    /// The names of removed users.
     var former: Set<String> = []
     var defaultQueue = "default"
     let shardCount: Int
@@ -33,7 +33,7 @@ struct NaiveDirectory {
     private func isLastAdmin(_ id: String) -> Bool {
         people[id]?.role == .admin
             && (people.values.count { $0.role == .admin } == 1
-                || locksOut { tokens[$0]?.principal == id })
+                || locksOut { tokens[$0]?.user == id })
     }
 
     /// Returns whether losing these tokens would remove the last valid admin token.
@@ -42,7 +42,7 @@ struct NaiveDirectory {
         return !ways.isEmpty && ways.allSatisfy(isLost)
     }
 
-    mutating func put(_ entry: DirectoryEntry) -> Bool {
+    mutating func put(_ entry: UserRecord) -> Bool {
         let id = entry.id.rawValue
         let entryTeams = Set(entry.teams.map(\.rawValue))
         let entryQueues = Set(entry.queues.map(\.rawValue))
@@ -69,7 +69,7 @@ struct NaiveDirectory {
         let owned = mayOwn(id)
         if let old = people[id], old.role != entry.role { endTokens(of: id) }
         people[id] = (entry.role, entryTeams, entryQueues, contacts)
-        changeOwner(id, from: owned, to: mayOwn(id))
+        changeAssignee(id, from: owned, to: mayOwn(id))
         return true
     }
 
@@ -79,16 +79,16 @@ struct NaiveDirectory {
         people[id] = nil
         emails[id] = nil
         former.insert(id)
-        for (token, value) in tokens where value.principal == id { tokens[token] = nil }
-        changeOwner(id, from: owned, to: false)
+        for (token, value) in tokens where value.user == id { tokens[token] = nil }
+        changeAssignee(id, from: owned, to: false)
         return true
     }
 
     private mutating func endTokens(of id: String) {
-        for (token, value) in tokens where value.principal == id { tokens[token]?.isLive = false }
+        for (token, value) in tokens where value.user == id { tokens[token]?.isLive = false }
     }
 
-    private mutating func changeOwner(_ id: String, from: Bool, to: Bool) {
+    private mutating func changeAssignee(_ id: String, from: Bool, to: Bool) {
         if from, !to {
             presence[id] = nil
             notices[id] = (true, [])
@@ -129,14 +129,14 @@ struct NaiveDirectory {
         return true
     }
 
-    mutating func issue(_ id: String, hash: String, principal: String) -> Bool {
-        guard let role = people[principal]?.role else { return false }
+    mutating func issue(_ id: String, hash: String, user: String) -> Bool {
+        guard let role = people[user]?.role else { return false }
         if let known = tokens[id] {
-            return known.hash == hash && known.principal == principal && known.isLive
+            return known.hash == hash && known.user == user && known.isLive
                 && known.role == role
         }
         if tokens.values.contains(where: { $0.hash == hash }) { return false }
-        tokens[id] = (hash, principal, role, true)
+        tokens[id] = (hash, user, role, true)
         return true
     }
 
@@ -163,7 +163,7 @@ struct NaiveDirectory {
     // MARK: Queries
 
     func who(hash: String) -> String? {
-        tokens.values.first { $0.hash == hash && $0.isLive }?.principal
+        tokens.values.first { $0.hash == hash && $0.isLive }?.user
     }
 
     func queue(for recipient: String) -> String {

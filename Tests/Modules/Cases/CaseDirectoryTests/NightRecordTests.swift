@@ -13,7 +13,7 @@ import Testing
         let boundary = cluster.now + .seconds(-1)
         let plan = SystemCommand.planNight(number: 1, boundary: boundary, epoch: cluster.epoch)
         cluster.must(plan, plan)
-        #expect(cluster.state.runningNight?.boundary == boundary)
+        #expect(cluster.state.activeArchiveRun?.boundary == boundary)
         let early = cluster.apply(.nightFinished(number: 1, epoch: cluster.epoch)).refusal
         #expect(early == .nightIncomplete(shardsMissing: 2))
         let second = SystemCommand.planNight(
@@ -30,15 +30,15 @@ import Testing
             )
             cluster.must(done, done)
         }
-        #expect(cluster.state.runningNight?.shardsDone.missing(of: 2) == [])
+        #expect(cluster.state.activeArchiveRun?.shardsDone.missing(of: 2) == [])
         let finish = SystemCommand.nightFinished(number: 1, epoch: cluster.epoch)
         cluster.must(finish, finish)
-        #expect(cluster.state.runningNight == nil)
-        #expect(cluster.state.lastNight?.finishedAt == cluster.now)
+        #expect(cluster.state.activeArchiveRun == nil)
+        #expect(cluster.state.lastArchiveRun?.finishedAt == cluster.now)
         cluster.must(second)
         // Repeating the commands of the previous nightly run has no effect.
         cluster.must(.nightShardDone(number: 1, shard: ShardID(0), epoch: cluster.epoch), finish)
-        #expect(cluster.state.runningNight?.shardsDone.count == 0)
+        #expect(cluster.state.activeArchiveRun?.shardsDone.count == 0)
         #expect(try cluster.reloaded() == cluster.state)
     }
 
@@ -69,7 +69,7 @@ import Testing
             ),
         ]
         for (command, refusal) in cases { #expect(cluster.apply(command).refusal == refusal) }
-        #expect(cluster.state.nights.isEmpty)
+        #expect(cluster.state.archiveRuns.isEmpty)
     }
 
     @Test func historyIsBoundedAndNumberingContinues() throws {
@@ -82,8 +82,8 @@ import Testing
                 .nightFinished(number: number, epoch: cluster.epoch)
             )
         }
-        #expect(cluster.state.nights.count == SystemLimits.nightsKept)
-        #expect(cluster.state.nights.first?.number == 37)
+        #expect(cluster.state.archiveRuns.count == SystemLimits.archiveRunsKept)
+        #expect(cluster.state.archiveRuns.first?.number == 37)
         #expect(cluster.state.nextNightNumber == 101)
         #expect(try cluster.reloaded() == cluster.state)
         let again = SystemCommand.planNight(number: 5, boundary: cluster.now, epoch: cluster.epoch)

@@ -7,24 +7,24 @@ import Testing
 
 /// Tests the switch for email notifications, and the interval between two emails.
 @Suite(.short) struct NotificationTests {
-    private let anna = PrincipalID("anna")
+    private let anna = UserID("anna")
     private var cluster = TestCluster.founded()
 
     init() {
-        var entry = DirectoryEntry.agent("anna")
+        var entry = UserRecord.agent("anna")
         entry.email = "anna@example.com"
-        cluster.must(.putPrincipal(entry), .putPrincipal(.agent("bo")))
+        cluster.must(.putUser(entry), .putUser(.agent("bo")))
     }
 
     private func turn(_ isOn: Bool, _ name: String = "anna") -> SystemCommand {
-        .setPreferences(PrincipalID(name), Preferences(hasEmailNotifications: isOn))
+        .setPreferences(UserID(name), Preferences(hasEmailNotifications: isOn))
     }
 
     @Test mutating func onlyThePersonAndAdminsTurnTheSwitchAndItNeedsAnAddress() {
         #expect(
-            cluster.apply(turn(true), by: PrincipalID("bo")).refusal == .forbidden(role: .agent)
+            cluster.apply(turn(true), by: UserID("bo")).refusal == .forbidden(role: .agent)
         )
-        #expect(cluster.apply(turn(true, "bo"), by: PrincipalID("bo")).refusal != nil)
+        #expect(cluster.apply(turn(true, "bo"), by: UserID("bo")).refusal != nil)
         #expect(cluster.apply(turn(true), by: anna).refusal == nil)
         #expect(cluster.state.notificationRecipients.map(\.mark.through) == [cluster.now])
         #expect(cluster.apply(turn(false), by: TestCluster.admin).refusal == nil)
@@ -37,7 +37,7 @@ import Testing
         cluster.advance(.seconds(599))
         #expect(cluster.apply(.beginNotification(anna)).refusal != nil)
         cluster.advance(.seconds(1))
-        cluster.must(.beginNotification(anna), .removePrincipal(anna))
+        cluster.must(.beginNotification(anna), .removeUser(anna))
         #expect(cluster.apply(.markNotified(anna, through: cluster.now)).refusal != nil)
     }
 }

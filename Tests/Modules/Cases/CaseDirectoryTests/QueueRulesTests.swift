@@ -11,12 +11,12 @@ import Testing
     private static let billing = QueueID("billing")
     private static let company = [
         NamedValue("sla", "first_response 4h, urgent first_response 30m"),
-        NamedValue("sla-alert", "on"),
+        NamedValue("alert-when-overdue", "on"),
         NamedValue("hours", "mon-fri 08:00-17:00"), NamedValue("holidays", "2030-12-25"),
         NamedValue("zone", "Europe/Stockholm"), NamedValue(QueueRules.offsetsName, "0:3600000"),
         NamedValue("acknowledge", "on"), NamedValue("acknowledgement-text", "Hi {first_name}!"),
         NamedValue("remind-after", "2d"), NamedValue("reminder-text", "Well?"),
-        NamedValue("silence-after", "5d"),
+        NamedValue("no-reply-timeout", "5d"),
     ]
 
     private func cluster(overriding pairs: [NamedValue]) throws -> TestCluster {
@@ -40,9 +40,10 @@ import Testing
 
     @Test func aQueueOverridesEachRuleByItself() throws {
         let own: [QueueRule: String] = [
-            .sla: "none", .slaAlert: "off", .hours: "sat 10:00-14:00", .holidays: "none",
-            .zone: "Etc/UTC", .acknowledge: "off", .acknowledgementText: "Thanks.",
-            .remindAfter: "never", .reminderText: "Hello?", .silenceAfter: "1d",
+            .slaTargets: "none", .alertWhenOverdue: "off", .businessHours: "sat 10:00-14:00",
+            .holidays: "none",
+            .timeZone: "Etc/UTC", .sendAcknowledgement: "off", .acknowledgementText: "Thanks.",
+            .remindAfter: "never", .reminderText: "Hello?", .noReplyTimeout: "1d",
         ]
         for rule in QueueRule.allCases {
             let value = try #require(own[rule])
@@ -65,7 +66,7 @@ import Testing
         var cluster = TestCluster.founded()
         let bad = [
             "sla": "resolution 1h, resolution 2h", "hours": "weekdays", "holidays": "Christmas",
-            "acknowledge": "yes", "remind-after": "91d", "silence-after": "never",
+            "acknowledge": "yes", "remind-after": "91d", "no-reply-timeout": "never",
         ]
         for (name, value) in bad {
             let refusal = cluster.apply(.setSettings([NamedValue(name, value)])).refusal

@@ -60,12 +60,12 @@ import Testing
         let name = pick(people)
         let names = [name] + (2..<100).map { "\(name)\($0)" }
         let free = names.first { state.formerNames[TextKey($0)] == nil } ?? name
-        let person = PrincipalID(Int.random(in: 0..<8, using: &random) == 0 ? name : free)
+        let person = UserID(Int.random(in: 0..<8, using: &random) == 0 ? name : free)
         switch Int.random(in: 0..<14, using: &random) {
         case 0, 1, 2:
             let role = pick([Role.agent, .agent, .supervisor, .aiAgent, .admin, .requester])
-            return .putPrincipal(
-                DirectoryEntry(
+            return .putUser(
+                UserRecord(
                     id: person,
                     role: role,
                     teams: role.hasTeams ? some(teams).map { TeamID($0) } : [],
@@ -74,7 +74,7 @@ import Testing
                     email: pick(["", "", "", "", "x@example.com", "z@example.com"])
                 )
             )
-        case 3: return .removePrincipal(person)
+        case 3: return .removeUser(person)
         case 4: return .put(TeamRecord(id: TeamID(pick(teams))))
         case 5: return .remove(TeamID(pick(teams)))
         case 6, 7:
@@ -90,13 +90,13 @@ import Testing
         case 10:
             let id = "t\(Int.random(in: 0..<8, using: &random))"
             let hash = TestCluster.hash(pick(["1", "2", "3", "4"]))
-            return .issueToken(NewToken(id: id, secretHash: hash, principal: person))
+            return .issueToken(NewToken(id: id, secretHash: hash, user: person))
         case 11: return .revokeToken("t\(Int.random(in: 0..<8, using: &random))")
         case 12: return .setSettings([NamedValue("default-queue", pick(queues))])
         default:
-            let generation = state.notices.first { $0.principal == person }?.generation ?? 0
+            let generation = state.notices.first { $0.user == person }?.generation ?? 0
             return .noticeShardDone(
-                principal: person,
+                user: person,
                 generation: generation,
                 shard: ShardID(UInt16.random(in: 0..<3, using: &random)),
                 epoch: Epoch(incarnation: 1, term: Term(1))
@@ -106,8 +106,8 @@ import Testing
 
     static func judge(_ command: SystemCommand, _ naive: inout NaiveDirectory) -> Bool {
         switch command {
-        case .putPrincipal(let entry): return naive.put(entry)
-        case .removePrincipal(let id): return naive.remove(id.rawValue)
+        case .putUser(let entry): return naive.put(entry)
+        case .removeUser(let id): return naive.remove(id.rawValue)
         case .putItem(.team(let team), _):
             naive.teams.insert(team.id.rawValue)
             return true
@@ -119,7 +119,7 @@ import Testing
             return naive.issue(
                 token.id,
                 hash: "\(token.secretHash)",
-                principal: token.principal.rawValue
+                user: token.user.rawValue
             )
         case .revokeToken(let id): return naive.revoke(id)
         case .setSettings(let pairs): return naive.setDefaultQueue(pairs[0].value)
@@ -133,17 +133,17 @@ import Testing
     private func check(_ state: SystemState, _ naive: NaiveDirectory, _ place: String) {
         #expect(state.teams.map(\.id.rawValue) == naive.teams.sorted(), "\(place)")
         #expect(state.queues.map(\.id.rawValue) == naive.queues.keys.sorted(), "\(place)")
-        #expect(state.principals.map(\.id.rawValue) == naive.people.keys.sorted(), "\(place)")
+        #expect(state.users.map(\.id.rawValue) == naive.people.keys.sorted(), "\(place)")
         #expect(state.tokens.map(\.id) == naive.tokens.keys.sorted(), "\(place)")
-        #expect(state.notices.map(\.principal.rawValue) == naive.notices.keys.sorted(), "\(place)")
+        #expect(state.notices.map(\.user.rawValue) == naive.notices.keys.sorted(), "\(place)")
         for notice in state.notices {
-            let expected = naive.notices[notice.principal.rawValue]
+            let expected = naive.notices[notice.user.rawValue]
             #expect((notice.kind == .gone) == expected?.isGone, "\(place)")
             #expect(notice.shardsDone.count == expected?.told.count, "\(place)")
         }
         for contact in Self.contacts {
             let uri = ContactURI.normalized(contact) ?? ""
-            let found = state.queueFacts(forRecipients: [contact], channel: .api)?.id.rawValue
+            let found = state.queueRef(forRecipients: [contact], channel: .api)?.id.rawValue
             #expect(found == naive.queue(for: uri), "\(place)")
             let requester =
                 state.requester(forAddress: contact) ?? state.requester(forPhone: contact)
@@ -155,7 +155,7 @@ import Testing
             #expect(actor?.id.rawValue == naive.who(hash: "\(hash)"), "\(place)")
         }
         for person in Self.people {
-            let id = PrincipalID(person)
+            let id = UserID(person)
             #expect(state.presence(of: id) == naive.presence[person] ?? .offline, "\(place)")
             let teams = state.actor(id)?.teams.map(\.rawValue)
             let expected = naive.people[person].map { value in
@@ -195,7 +195,7 @@ import Testing
     }
 
     /// Goal: no command traps, and a refused command changes nothing, before or after bootstrap.
-    /// Method: apply the commands of the coding tests in random order, with random principals and
+    /// Method: apply the commands of the coding tests in random order, with random users and
     /// times.
     @Test(arguments: UInt64(1)...8)
     func noCommandTrapsAndRefusalsChangeNothing(seed: UInt64) throws {
@@ -207,7 +207,7 @@ import Testing
             cluster.term = Term(UInt64.random(in: 1...400, using: &random))
             let command = CodingTests.commands.randomElement(using: &random) ?? .removeMember(.none)
             let by =
-                [nil, PrincipalID("root"), PrincipalID("p")].randomElement(using: &random) ?? nil
+                [nil, UserID("root"), UserID("p")].randomElement(using: &random) ?? nil
             let before = cluster.state
             let result = cluster.apply(command, by: by)
             if result.refusal != nil {

@@ -14,10 +14,10 @@ import Testing
         Trigger(name: name, words: ["lamp"], tags: ["t"], acknowledgement: reply)
     }
 
-    private func changes() throws -> [DirectoryChangeRecord] {
-        try cluster.rows.filter { $0.key.kind == DirectoryChangeRecord.recordKind }
+    private func changes() throws -> [AuditEventRecord] {
+        try cluster.rows.filter { $0.key.kind == AuditEventRecord.recordKind }
             .sorted { $0.key.key < $1.key.key }
-            .map { try DirectoryChangeRecord(record: $0.value) }
+            .map { try AuditEventRecord(record: $0.value) }
     }
 
     @Test mutating func triggersFollowTheirSavedReplyAndTheLogHasOneEvent() throws {
@@ -68,18 +68,18 @@ import Testing
     }
 
     @Test mutating func mailboxesFollowTheirProviderAndPreventItsRemoval() throws {
-        let mailbox = MailboxRecord(address: "help@example.com", provider: "a", connectedAt: .zero)
+        let mailbox = MailboxRecord(email: "help@example.com", provider: "a", connectedAt: .zero)
         cluster.must(
-            .put(MailProviderRecord(MailProvider(name: "a"))),
+            .put(EmailProviderRecord(EmailProvider(name: "a"))),
             .putMailbox(mailbox, queue: QueueID("default")),
-            .put(MailProviderRecord(MailProvider(name: "b")), renaming: "a")
+            .put(EmailProviderRecord(EmailProvider(name: "b")), renaming: "a")
         )
         #expect(try cluster.reloaded().mailboxes.map(\.provider) == ["b"])
         #expect(
             cluster.apply(.remove(.provider, "b")).refusal
                 == .inUse(field: "name", id: "b", by: "mailbox help@example.com")
         )
-        cluster.must(.remove(.mailbox, mailbox.address), .remove(.provider, "b"))
+        cluster.must(.remove(.mailbox, mailbox.email), .remove(.provider, "b"))
     }
 
     @Test mutating func theLogOfARenamedBlockHasNoAddress() throws {
@@ -97,7 +97,7 @@ import Testing
     @Test mutating func theGeneralCommandsLeaveOtherRowsAlone() {
         let before = cluster.state
         let commands: [SystemCommand] = [
-            .put(DirectoryEntry.agent("eva")), .remove(.principal, "root"),
+            .put(UserRecord.agent("eva")), .remove(.user, "root"),
             .remove(.token, "t-root"), .putItem(.formerName(TestCluster.admin), renameFrom: ""),
         ]
         for command in commands { #expect(cluster.apply(command).refusal != nil, "\(command)") }

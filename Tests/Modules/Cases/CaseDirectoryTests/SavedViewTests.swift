@@ -9,27 +9,27 @@ import Testing
 
 @Suite(.short) struct SavedViewTests {
     private var cluster = TestCluster.founded()
-    private let eva = PrincipalID("eva")
-    private let bo = PrincipalID("bo")
-    private let sam = PrincipalID("sam")
+    private let eva = UserID("eva")
+    private let bo = UserID("bo")
+    private let sam = UserID("sam")
 
     init() {
         cluster.must(
-            .putPrincipal(.agent("eva")),
-            .putPrincipal(.agent("bo")),
-            .putPrincipal(DirectoryEntry(id: sam, role: .supervisor))
+            .putUser(.agent("eva")),
+            .putUser(.agent("bo")),
+            .putUser(UserRecord(id: sam, role: .supervisor))
         )
     }
 
     private func put(
         _ name: String,
-        of person: PrincipalID?,
+        of person: UserID?,
         replacing old: String = ""
     ) -> SystemCommand {
         .putView(ViewRecord(person: person, view: SavedView(name: name)), renameFrom: old)
     }
 
-    private func names(for person: PrincipalID) throws -> [String] {
+    private func names(for person: UserID) throws -> [String] {
         #expect(try cluster.reloaded().views(for: person) == cluster.state.views(for: person))
         return cluster.state.views(for: person).map(\.name)
     }
@@ -53,7 +53,7 @@ import Testing
         for command in [.removeView(forged), put("Taken", of: nil, replacing: forged.view.name)] {
             #expect(cluster.apply(command, by: sam).refusal != nil)
         }
-        cluster.must(.removePrincipal(eva))
+        cluster.must(.removeUser(eva))
         #expect(try cluster.reloaded().all(ViewRecord.self).map(\.name) == ["All"])
     }
 
@@ -78,8 +78,8 @@ import Testing
             ("name", SavedView(name: " ")),
             ("statuses", SavedView(name: "A", statuses: [.deleted])),
             ("queue", SavedView(name: "A", queue: "none")),
-            ("owner", SavedView(name: "A", owner: "none")),
-            ("words", SavedView(name: "A", words: String(repeating: "a", count: 257))),
+            ("assignee", SavedView(name: "A", assignee: "none")),
+            ("words", SavedView(name: "A", query: String(repeating: "a", count: 257))),
             ("order", SavedView(name: "A", order: .queue)),
         ]
         for (field, view) in views {

@@ -12,24 +12,25 @@ import Testing
         #expect(
             rendered == [
                 "reopen-window=7d", "night=02:00", "zone=Etc/UTC", "hours=always",
-                "holidays=none", "sla=none", "sla-alert=off", "acknowledge=off",
-                "acknowledgement-text=", "remind-after=never", "reminder-text=", "silence-after=7d",
+                "holidays=none", "sla=none", "alert-when-overdue=off", "acknowledge=off",
+                "acknowledgement-text=", "remind-after=never", "reminder-text=",
+                "no-reply-timeout=7d",
                 "key-retention=1d",
                 "feed-retention=7d", "default-queue=default", "country-code=", "staff-rate=2000",
                 "requester-rate=50", "requester-budget=2",
                 "trusted-proxies=", "visitor-cases=10", "widget-cases=300",
                 "suspended-cases=2000",
-                "visitor-lines=30", "visitor-line-bytes=4096", "mail-relay=", "desk-address=",
-                "centre-name=", "brand-color=#2257c4", "website=",
+                "visitor-lines=30", "visitor-line-bytes=4096", "email-relay=", "public-url=",
+                "company-name=", "brand-color=#2257c4", "website=",
                 "sender-name=", "signature=", "language=en", "satisfaction-question=on",
                 "mask-card-numbers=on", "private-webhooks=off", "crm-link=",
                 "setup-checklist=on",
                 "chat-email-delay=2m", "ai-chat-wait=3s",
                 "embedding-url=", "embedding-model=", "embedding-key=",
                 "model-url=", "model-name=", "model-key=",
-                "mail-rate=0", "mail-return-tags=on", "automatic-mails=4",
+                "email-rate=0", "email-return-tags=on", "automatic-emails=4",
                 "acknowledgements=200",
-                "trusted-mail-server=", "mail-domains=", "mail-forms=", "erase-after=never",
+                "trusted-email-server=", "email-domains=", "email-forms=", "erase-after=never",
             ]
         )
         let descriptions = ClusterSettings.descriptions
@@ -48,8 +49,8 @@ import Testing
         )
         let settings = cluster.state.settings
         #expect(settings.reopenWindow == .seconds(10))
-        #expect(settings.night == .every(seconds: 5))
-        #expect(settings.zone == "Europe/Stockholm")
+        #expect(settings.archiveTime == .every(seconds: 5))
+        #expect(settings.timeZone == "Europe/Stockholm")
         #expect(settings.keyRetention == .days(2))
         #expect(settings.value(of: "feed-retention") == "1h")
         #expect(settings.countryCode == "46")
@@ -60,7 +61,7 @@ import Testing
         )
         #expect(try cluster.reloaded().settings == settings)
         cluster.must(.setSettings([NamedValue("night", "")]))
-        #expect(cluster.state.settings.night == .daily(minute: 120))
+        #expect(cluster.state.settings.archiveTime == .daily(minute: 120))
         #expect(cluster.state.settings.reopenWindow == .seconds(10))
     }
 
@@ -72,9 +73,9 @@ import Testing
         ("zone", "Europe/Sto ckholm"), ("key-retention", "23h"), ("feed-retention", "91d"),
         ("default-queue", "a b"), ("country-code", "046"), ("country-code", "4a"),
         ("country-code", "1234"), ("staff-rate", "0"), ("requester-rate", "fast"),
-        ("requester-rate", "1000001"), ("trusted-mail-server", "mx.example.com;"),
-        ("mail-domains", "post@example.com"), ("mail-return-tags", "yes"),
-        ("mail-forms", "example.com"), ("mail-relay", "outbox"),
+        ("requester-rate", "1000001"), ("trusted-email-server", "mx.example.com;"),
+        ("email-domains", "post@example.com"), ("email-return-tags", "yes"),
+        ("email-forms", "example.com"), ("email-relay", "outbox"),
     ])
     func badValuesNameTheSetting(name: String, value: String) {
         var cluster = TestCluster.founded()
@@ -90,10 +91,12 @@ import Testing
 
     @Test func mailRelayTakesADirectory() throws {
         var cluster = TestCluster.founded()
-        func set(_ path: String) -> SystemCommand { .setSettings([NamedValue("mail-relay", path)]) }
+        func set(_ path: String) -> SystemCommand {
+            .setSettings([NamedValue("email-relay", path)])
+        }
         cluster.must(set("/srv/outbox"))
         for path in ["outbox", "/srv\0/outbox"] { #expect(cluster.apply(set(path)).refusal != nil) }
-        #expect(try cluster.reloaded().settings.mailRelay == "/srv/outbox")
+        #expect(try cluster.reloaded().settings.emailRelay == "/srv/outbox")
     }
 
     @Test func unknownNamesAndQueues() {
@@ -111,7 +114,7 @@ import Testing
             .setSettings([NamedValue("default-queue", "inbox")]),
             .remove(QueueID("default"))
         )
-        let facts = cluster.state.queueFacts(forRecipients: [], channel: .email)
+        let facts = cluster.state.queueRef(forRecipients: [], channel: .email)
         #expect(facts?.id.rawValue == "inbox")
         let back = cluster.apply(.setSettings([NamedValue("default-queue", "")])).refusal
         #expect(back == .notFound(field: "default-queue", id: "default"))
@@ -119,19 +122,19 @@ import Testing
 
     @Test func schedulesRoundTripThroughText() {
         for minute in 0..<1_440 {
-            let schedule = NightSchedule.daily(minute: minute)
-            #expect(NightSchedule(schedule.description) == schedule)
+            let schedule = ArchiveSchedule.daily(minute: minute)
+            #expect(ArchiveSchedule(schedule.description) == schedule)
         }
         for seconds in [1, 5, 60, 90, 3_600, 86_400, 604_800] as [Int64] {
-            let schedule = NightSchedule.every(seconds: seconds)
-            #expect(NightSchedule(schedule.description) == schedule)
+            let schedule = ArchiveSchedule.every(seconds: seconds)
+            #expect(ArchiveSchedule(schedule.description) == schedule)
         }
     }
 }
 
 @Suite(.short) struct NameTests {
     /// Two different valid IDs must never be canonically equivalent in Unicode. Shards compare
-    /// owner IDs as Swift strings, which would treat them as equal.
+    /// assignee IDs as Swift strings, which would treat them as equal.
     @Test func noTwoAllowedScalarsAreEquivalent() {
         var seen: Set<String> = []
         var count = 0

@@ -7,14 +7,14 @@ import Testing
 @testable import CaseDirectory
 
 @Suite(.short) struct TokenTests {
-    private let anna = PrincipalID("anna")
+    private let anna = UserID("anna")
 
     private func cluster() -> TestCluster {
         var cluster = TestCluster.founded()
         cluster.must(
             .put(TeamRecord(id: TeamID("b"))),
             .put(TeamRecord(id: TeamID("a"))),
-            .putPrincipal(.agent("anna", teams: ["b", "a", "b"]))
+            .putUser(.agent("anna", teams: ["b", "a", "b"]))
         )
         return cluster
     }
@@ -23,7 +23,7 @@ import Testing
         NewToken(
             id: id,
             secretHash: TestCluster.hash(id),
-            principal: anna,
+            user: anna,
             expiresAt: expiresAt
         )
     }
@@ -31,18 +31,18 @@ import Testing
     @Test(.long) func aFullTableOfSessionsLeavesEverybodyOne() {
         var cluster = TestCluster.founded()
         let end = cluster.now + .days(1)
-        func session(_ id: String, of principal: PrincipalID) -> NewToken {
+        func session(_ id: String, of user: UserID) -> NewToken {
             NewToken(
                 id: id,
                 secretHash: TestCluster.hash(id),
-                principal: principal,
+                user: user,
                 expiresAt: end,
                 kind: .session,
                 begunWith: "t-root"
             )
         }
         for number in 0..<SystemLimits.sessionsMax {
-            let new = session("s\(number)", of: PrincipalID("c\(number)"))
+            let new = session("s\(number)", of: UserID("c\(number)"))
             let token = cluster.state.accessToken(new, role: .requester)
             cluster.state.mutations = []
             cluster.state.store(.token(token))
@@ -71,21 +71,21 @@ import Testing
         cluster.must(
             .put(WorkQueue(id: QueueID("q2"), team: TeamID("b"))),
             .put(WorkQueue(id: QueueID("q1"), team: TeamID("a"))),
-            .putPrincipal(
-                DirectoryEntry(
-                    id: PrincipalID("bot"),
+            .putUser(
+                UserRecord(
+                    id: UserID("bot"),
                     role: .aiAgent,
                     queues: [QueueID("q2"), QueueID("q1")]
                 )
             ),
-            .putPrincipal(.requester("kund", contacts: ["+4681234567", "K@example.com"]))
+            .putUser(.requester("kund", contacts: ["+4681234567", "K@example.com"]))
         )
-        let bot = cluster.state.actor(PrincipalID("bot"))
+        let bot = cluster.state.actor(UserID("bot"))
         #expect(bot?.teams.map(\.rawValue) == ["a", "b"])
         #expect(bot?.queues.map(\.rawValue) == ["q1", "q2"])
-        let aliases = cluster.state.actor(PrincipalID("kund"))?.aliases.map(\.rawValue)
+        let aliases = cluster.state.actor(UserID("kund"))?.aliases.map(\.rawValue)
         #expect(aliases == ["mailto:k@example.com", "tel:+4681234567"])
-        #expect(cluster.state.agentFacts(PrincipalID("bot"))?.teams.map(\.rawValue) == ["a", "b"])
+        #expect(cluster.state.agentInfo(UserID("bot"))?.teams.map(\.rawValue) == ["a", "b"])
     }
 
     @Test func expiryRevocationAndUserRemovalInvalidateTokens() {
@@ -105,7 +105,7 @@ import Testing
         cluster.must(.revokeToken("t2"), .revokeToken("t2"))
         #expect(!works("t2", cluster.now))
         #expect(cluster.state.token("t2")?.revokedAt == cluster.now)
-        cluster.must(.issueToken(token("t3")), .removePrincipal(anna))
+        cluster.must(.issueToken(token("t3")), .removeUser(anna))
         #expect(!works("t3", cluster.now))
         #expect(cluster.state.tokens.map(\.id) == ["t-root"])
     }
@@ -116,8 +116,8 @@ import Testing
         var cluster = cluster()
         cluster.must(
             .issueToken(token("t1")),
-            .putPrincipal(DirectoryEntry(id: anna, role: .supervisor)),
-            .putPrincipal(.agent("anna"))
+            .putUser(UserRecord(id: anna, role: .supervisor)),
+            .putUser(.agent("anna"))
         )
         let actor = cluster.state.authenticate(
             tokenHash: TestCluster.hash("t1"),
@@ -139,9 +139,9 @@ import Testing
         let same = cluster.apply(.issueToken(twin)).refusal
         #expect(same == .exists(field: "token.secret_hash", id: "t1"))
         var stranger = token("t3")
-        stranger.principal = PrincipalID("nobody")
+        stranger.user = UserID("nobody")
         let unknown = cluster.apply(.issueToken(stranger)).refusal
-        #expect(unknown == .notFound(field: "principal", id: "nobody"))
+        #expect(unknown == .notFound(field: "user", id: "nobody"))
         let past = cluster.apply(.issueToken(token("t4", expiresAt: cluster.now))).refusal
         #expect(past == .invalid(field: "token.expires_at", reason: "has passed"))
         let gone = cluster.apply(.revokeToken("t9")).refusal
@@ -157,8 +157,8 @@ import Testing
         var cluster = cluster()
         let root = TestCluster.admin
         #expect(cluster.apply(.revokeToken("t-root")).refusal == .lastAdmin)
-        let bo = PrincipalID("bo")
-        cluster.must(.putPrincipal(DirectoryEntry(id: bo, role: .admin)))
+        let bo = UserID("bo")
+        cluster.must(.putUser(UserRecord(id: bo, role: .admin)))
         // Give a second admin only a short-lived token and a session. Both will expire, so revoking
         // the last permanent admin token is still refused.
         let brief = cluster.now + .seconds(3_600)
@@ -166,18 +166,18 @@ import Testing
             NewToken(
                 id: "brief",
                 secretHash: TestCluster.hash("1"),
-                principal: bo,
+                user: bo,
                 expiresAt: brief
             ),
-            NewToken(id: "link", secretHash: TestCluster.hash("2"), principal: bo, kind: .signIn),
+            NewToken(id: "link", secretHash: TestCluster.hash("2"), user: bo, kind: .signIn),
         ] { cluster.must(.issueToken(new)) }
         cluster.must(.beginSession(session("s", of: bo, with: "link")))
         #expect(cluster.apply(.revokeToken("t-root")).refusal == .lastAdmin)
         cluster.must(.revokeToken("brief"))
         cluster.must(
-            .issueToken(NewToken(id: "own", secretHash: TestCluster.hash("3"), principal: bo)),
+            .issueToken(NewToken(id: "own", secretHash: TestCluster.hash("3"), user: bo)),
             .revokeToken("t-root"),
-            .removePrincipal(root)
+            .removeUser(root)
         )
         #expect(cluster.apply(.revokeToken("own")).refusal == .lastAdmin)
     }
@@ -190,30 +190,30 @@ import Testing
             NewToken(
                 id: id,
                 secretHash: TestCluster.hash(id),
-                principal: TestCluster.admin,
+                user: TestCluster.admin,
                 kind: kind
             )
         }
-        for number in 1..<SystemLimits.tokensPerPrincipalMax {
+        for number in 1..<SystemLimits.tokensPerUserMax {
             cluster.advance(.seconds(1))
             cluster.must(.issueToken(new("t\(number)", .access)))
         }
         #expect(cluster.apply(.issueToken(new("more", .access))).refusal != nil)
         cluster.must(.issueToken(new("found", .node)), .issueToken(new("found", .node)))
         let ids = cluster.state.tokens(of: TestCluster.admin).map(\.id)
-        #expect(ids.count == SystemLimits.tokensPerPrincipalMax && !ids.contains("t-root"))
+        #expect(ids.count == SystemLimits.tokensPerUserMax && !ids.contains("t-root"))
         #expect(ids.contains("found"))
     }
 
     private func session(
         _ id: String,
-        of principal: PrincipalID,
+        of user: UserID,
         with token: String
     ) -> NewToken {
         NewToken(
             id: id,
             secretHash: TestCluster.hash(id),
-            principal: principal,
+            user: user,
             expiresAt: TestCluster.start + .days(30),
             kind: .session,
             begunWith: token
@@ -271,7 +271,7 @@ import Testing
     @Test func sessionsAreBoundedAndTheOldestEnds() throws {
         var cluster = cluster()
         cluster.must(.issueToken(token("t1")))
-        let most = SystemLimits.sessionsPerPrincipalMax
+        let most = SystemLimits.sessionsPerUserMax
         for number in 0...most {
             cluster.advance(.seconds(1))
             cluster.must(.beginSession(session("s\(number)", of: anna, with: "t1")))
@@ -288,11 +288,11 @@ import Testing
 
     @Test func tokenLimitCountsOnlyValidTokens() {
         var cluster = cluster()
-        for number in 0..<SystemLimits.tokensPerPrincipalMax {
+        for number in 0..<SystemLimits.tokensPerUserMax {
             cluster.must(.issueToken(token("t\(number)")))
         }
         let full = cluster.apply(.issueToken(token("more"))).refusal
-        #expect(full == .tooMany(field: "tokens of the principal", limit: 16))
+        #expect(full == .tooMany(field: "tokens of the user", limit: 16))
         cluster.must(.revokeToken("t3"), .revokeToken("t5"), .issueToken(token("more")))
         #expect(cluster.state.tokens(of: anna).count == 15)
         #expect(cluster.state.token("t3") == nil)

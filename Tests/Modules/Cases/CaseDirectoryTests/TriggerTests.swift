@@ -29,11 +29,11 @@ import Testing
     private func email(from address: String = "ann@shop.example") throws -> NewCase {
         NewCase(
             title: "My lamp",
-            requester: Requester(principal: PrincipalID("mailto:\(address)"), address: address),
+            requester: Requester(identity: UserID("mailto:\(address)"), email: address),
             channel: .email,
             channelInfo: [NamedValue("to", "help+x@centre.example")],
             firstMessage: CaseMessage(text: "Dark", interaction: Interaction(channel: .email)),
-            queue: try #require(cluster.state.queueFacts(QueueID("default")))
+            queue: try #require(cluster.state.queueRef(QueueID("default")))
         )
     }
 
@@ -78,7 +78,7 @@ import Testing
         }
         let removals: [SystemCommand] = [
             .remove(QueueID("billing")), .remove(.field, "plan"),
-            .remove(.reply, "Thanks"),
+            .remove(.savedReply, "Thanks"),
         ]
         cluster.must(.put(user))
         for removal in removals {
@@ -109,7 +109,7 @@ import Testing
             cluster.must(.put(trigger("\(number)", change.1)))
         }
         let new = try email(from: "ann@mail.shop.example")
-        var facts = TriggerFacts(new, saying: nil, at: cluster.now, cluster.state)
+        var facts = TriggerInput(new, saying: nil, at: cluster.now, cluster.state)
         facts.headers = [NamedValue("x-status", "No, tests=BAYES_00")]
         let found = TriggerSet(cluster.state.triggers).candidates(for: facts)
         #expect(
@@ -133,7 +133,7 @@ import Testing
         fires: Bool
     ) throws {
         let new = try email(from: "ann@mail.shop.example")
-        let facts = TriggerFacts(new, saying: text, at: cluster.now, cluster.state)
+        let facts = TriggerInput(new, saying: text, at: cluster.now, cluster.state)
         #expect(
             TriggerSet([trigger("a") { $0.words = [word] }]).candidates(for: facts).isEmpty != fires
         )
@@ -143,7 +143,7 @@ import Testing
         let set = TriggerSet([trigger("a") { ($0.words, $0.trash) = (["dating", "casino"], true) }])
         let new = try email(from: "ann@mail.shop.example")
         for (text, count) in [("The delivery date", 0), ("Best casinos", 1)] {
-            let facts = TriggerFacts(new, saying: text, at: cluster.now, cluster.state)
+            let facts = TriggerInput(new, saying: text, at: cluster.now, cluster.state)
             #expect(set.candidates(for: facts).count == count)
         }
     }
@@ -176,7 +176,7 @@ import Testing
     func onlyTheCustomersOwnNumberEarnsPriority(customer: String) throws {
         let byNumber = trigger { ($0.priority, $0.from) = (.urgent, ["+46701234567"]) }
         var new = try email()
-        (new.requester.principal, new.requester.phone) = (PrincipalID(customer), "+46701234567")
+        (new.requester.identity, new.requester.phone) = (UserID(customer), "+46701234567")
         _ = new.apply([byNumber], keeping: [], cluster.state)
         #expect(new.priority == (customer.hasPrefix("tel:") ? .urgent : .normal))
     }
@@ -186,7 +186,7 @@ import Testing
         let bySender = trigger { ($0.priority, $0.from) = (.urgent, ["shop.example"]) }
         var (genuine, forged, typed) = (try email(), try email(), try email())
         forged.firstMessage.interaction?.info = [NamedValue(Interaction.sender, Interaction.forged)]
-        typed.requester.principal = PrincipalID("visitor:1")
+        typed.requester.identity = UserID("visitor:1")
         _ = genuine.apply([bySender, byWord], keeping: [], cluster.state)
         _ = forged.apply([bySender, byWord], keeping: [], cluster.state)
         _ = typed.apply([bySender, byWord], keeping: [], cluster.state)

@@ -168,7 +168,7 @@ import Testing
         }
         let expected: [Int64?] = [-165_600, -79_200, nil, 7_200, 93_600]  // 02:00 local.
         #expect(days == expected)
-        let schedule = NightSchedule.daily(minute: 120)
+        let schedule = ArchiveSchedule.daily(minute: 120)
         let before = Timestamp(rawValue: (line - 22 * 3_600) * 1_000)
         let after = Timestamp(rawValue: (line + 7_200) * 1_000)
         #expect(schedule.next(after: before, in: zone) == after)
@@ -204,7 +204,7 @@ import Testing
             ZoneRules(initialOffset: 0, changes: [ZoneRules.Change(at: back, offset: -3_600)])
         )
         let third = CivilDay(year: 2030, month: 11, day: 3)
-        let schedule = NightSchedule.daily(minute: 15)
+        let schedule = ArchiveSchedule.daily(minute: 15)
         let night = try #require(zone.instant(of: third, minute: 15))
         #expect(night.rawValue == (back - 900) * 1_000)
         let now = Timestamp(rawValue: (back + 600) * 1_000)  // 23:40 local, 2 November.
@@ -268,7 +268,7 @@ import Testing
                 let time = Timestamp(
                     rawValue: Int64.random(in: 0...4_000_000_000_000, using: &random)
                 )
-                let night = NightSchedule.daily(minute: 120).next(after: time, in: zone)
+                let night = ArchiveSchedule.daily(minute: 120).next(after: time, in: zone)
                 #expect(night > time, "SIM_SEED=\(seed)")
             } catch {
                 #expect(error.offset <= bad.count, "SIM_SEED=\(seed)")
@@ -329,7 +329,7 @@ import Testing
             Int64(oracle.secondsFromGMT(for: Date(timeIntervalSince1970: Double(seconds))))
         }
         for minute in [0, 90, 120, 150, 1_439] {
-            let schedule = NightSchedule.daily(minute: minute)
+            let schedule = ArchiveSchedule.daily(minute: minute)
             var last = Timestamp(rawValue: utc(2024, 1, 1) * 1_000)
             var day = zone.day(at: schedule.next(after: last, in: zone))
             while day < CivilDay(year: 2040, month: 12, day: 31) {
@@ -375,7 +375,7 @@ import Testing
             guard let bytes = ZoneFiles.bytes(name) else { continue }
             let zone = try ZoneRules(tzif: bytes)
             let start = Timestamp(rawValue: utc(2026, 1, 1) * 1_000)
-            let next = NightSchedule.daily(minute: 120).next(after: start, in: zone)
+            let next = ArchiveSchedule.daily(minute: 120).next(after: start, in: zone)
             #expect(next > start && next - start <= .days(2), "\(name)")
             count += 1
         }

@@ -6,25 +6,25 @@ enum Fixture {
     static let now = Timestamp(millisecondsSince1970: 1_790_000_000_000)
     static let support = TeamID("support")
     static let billing = TeamID("billing")
-    static let queue = QueueFacts(id: QueueID("support-mail"), team: support)
-    static let otherQueue = QueueFacts(id: QueueID("billing-mail"), team: billing)
-    static let requester = PrincipalID("mailto:anna@example.com")
+    static let queue = QueueRef(id: QueueID("support-mail"), team: support)
+    static let otherQueue = QueueRef(id: QueueID("billing-mail"), team: billing)
+    static let requester = UserID("mailto:anna@example.com")
     static let carrier = "help@carrier.example"
     static let salt = [UInt8](repeating: 7, count: CaseLimits.saltBytes)
     static let id = CaseID(tick: 5_000_000, shard: ShardID(3), sequence: 1)
     static let otherID = CaseID(tick: 5_000_001, shard: ShardID(4), sequence: 0)
-    static let freeAgent = AgentFacts(id: PrincipalID("frida"), role: .agent, teams: [support])
+    static let freeAgent = AgentInfo(id: UserID("frida"), role: .agent, teams: [support])
 
     /// The test actors. The short raw values are their names in the `GoldenPage` tables. Actors
     /// that are not in those tables are always refused.
     enum Who: String, CaseIterable {
         case requester = "R"
         case agent = "A"
-        case owner = "O"
-        case ownerSupervisor = "B"
+        case assignee = "O"
+        case assigneeSupervisor = "B"
         case supervisor = "S"
         case ai = "AI"
-        case ownerAI = "AIO"
+        case assigneeAI = "AIO"
         case otherAI = "AI2"
         case system = "SYS"
         case thirdParty = "IN"
@@ -39,17 +39,17 @@ enum Fixture {
         case integration = "I"
 
         static let staff: [Who] = [
-            .agent, .owner, .ownerSupervisor, .supervisor, .ai, .ownerAI, .otherAI,
+            .agent, .assignee, .assigneeSupervisor, .supervisor, .ai, .assigneeAI, .otherAI,
         ]
 
         var actor: Actor {
             let teams = [Fixture.support]
             let queues = [Fixture.queue.id]
             func make(_ name: String, _ role: Role, _ teams: [TeamID] = []) -> Actor {
-                Actor(id: PrincipalID(name), role: role, teams: teams, origin: "192.0.2.7")
+                Actor(id: UserID(name), role: role, teams: teams, origin: "192.0.2.7")
             }
             func machine(_ name: String, _ queues: [QueueID]) -> Actor {
-                Actor(id: PrincipalID(name), role: .aiAgent, queues: queues, origin: "192.0.2.8")
+                Actor(id: UserID(name), role: .aiAgent, queues: queues, origin: "192.0.2.8")
             }
             func bringsAnswer(_ channel: Actor) -> Actor {
                 var channel = channel
@@ -65,11 +65,11 @@ enum Fixture {
                     return actor
                 }()
             case .agent: make("anders", .agent, teams)
-            case .owner: make("olle", .agent, teams)
-            case .ownerSupervisor: make("bea", .supervisor)
+            case .assignee: make("olle", .agent, teams)
+            case .assigneeSupervisor: make("bea", .supervisor)
             case .supervisor: make("sara", .supervisor)
             case .ai: machine("ai-1", queues)
-            case .ownerAI: machine("ai-owner", queues)
+            case .assigneeAI: machine("ai-assignee", queues)
             case .otherAI: machine("ai-2", queues)
             case .system: make("system", .system)
             case .thirdParty, .awaitedParty: make("mail", .intake)
@@ -85,25 +85,25 @@ enum Fixture {
     }
 
     /// The kind of actor that owns a case.
-    enum Owner: CaseIterable {
+    enum Assignee: CaseIterable {
         case agent
         case supervisor
         case ai
 
         var who: Who {
             switch self {
-            case .agent: .owner
-            case .supervisor: .ownerSupervisor
-            case .ai: .ownerAI
+            case .agent: .assignee
+            case .supervisor: .assigneeSupervisor
+            case .ai: .assigneeAI
             }
         }
     }
 
     /// Returns a case in the given status, as `CaseMachine` would have produced it.
-    static func record(_ status: CaseStatus, owner: Owner = .agent) -> CaseRecord {
+    static func record(_ status: CaseStatus, assignee: Assignee = .agent) -> CaseRecord {
         var record = CaseRecord(
             id: id,
-            requester: Requester(principal: requester, name: "Anna", address: "anna@example.com"),
+            requester: Requester(identity: requester, name: "Anna", email: "anna@example.com"),
             queue: queue.id,
             team: queue.team,
             at: now + .days(-30)
@@ -117,27 +117,27 @@ enum Fixture {
             let long = now + .days(-1)
             record.answerClock = ServiceClock(nearAt: long, dueAt: now, stage: .running)
         }
-        if status.hasOwner || !status.isLive {
-            record.owner = owner.who.actor.id
-            record.ownerRole = owner.who.actor.role
-            record.ownershipVersion = 1
+        if status.hasAssignee || !status.isLive {
+            record.assignee = assignee.who.actor.id
+            record.assigneeRole = assignee.who.actor.role
+            record.assignmentVersion = 1
         }
         switch status {
         case .escalated:
             record.escalation = Escalation(
-                by: PrincipalID("olle"),
+                author: UserID("olle"),
                 reason: "hard",
                 target: .queue(queue.id)
             )
         case .assigned: record.assignedFrom = .new
         case .parked:
             record.parkedReason = "stock"
-            record.dueAt = now + .seconds(-1)
+            record.nextTimerAt = now + .seconds(-1)
         case .pending: record.pendingReason = .external(party: carrier, reason: "parcel")
         case .resolved:
             record.resolvedAt = now + .days(-7)
             record.reopenWindow = .days(7)
-            record.dueAt = now
+            record.nextTimerAt = now
         case .closed, .archived:
             record.resolvedAt = now + .days(-3)
             record.closedAt = now + .days(-2)
@@ -153,12 +153,12 @@ enum Fixture {
     static func action(_ name: ActionName, by who: Who) -> CaseAction {
         let byStaff = who.actor.role.speaksForCompany
         switch name {
-        case .create, .createAsOwner:
-            return .create(newCase(asOwner: name == .createAsOwner))
-        case .comment:
+        case .create, .createAssigned:
+            return .create(newCase(asAssignee: name == .createAssigned))
+        case .reply:
             let from =
                 who == .awaitedParty ? "Carrier <mailto:Help@Carrier.example>" : "who@example.net"
-            return .comment(CaseMessage(text: "hello", from: from))
+            return .reply(CaseMessage(text: "hello", from: from))
         case .automaticReply: return .automaticReply(CaseMessage(text: "on holiday"))
         case .note: return .note("look here")
         case .draft: return .draft("Change the fuse.")
@@ -167,10 +167,10 @@ enum Fixture {
         case .decline: return .decline(reason: "busy")
         case .assignToMe: return .assignToMe
         case .escalate: return .escalate(reason: "hard", target: .supervisor, summary: "tried all")
-        case .callForHelp: return .callForHelp(.answerLate)
-        case .helped: return .helped
-        case .takeBack: return .takeBack
-        case .markSender: return .markSender(Sender(address: "ben@example.net", kind: .participant))
+        case .supervisorAlert: return .supervisorAlert(.responseOverdue)
+        case .dismissAlert: return .dismissAlert
+        case .undoTransfer: return .undoTransfer
+        case .markSender: return .markSender(Sender(email: "ben@example.net", kind: .participant))
         case .forward: return .forward(to: "lab@example.net", text: "Can you look?", entry: 0)
         case .split: return .split(entry: 2, defaultQueue: queue)
         case .merge: return .merge(MergeOrder(target: otherID, version: 5))
@@ -178,13 +178,13 @@ enum Fixture {
         case .receiveMerge:
             return .receiveMerge(MergeSource(id: otherID, version: 1, waitsSince: now))
         case .unlinkMerge: return .unlinkMerge(MergeSource(id: otherID, version: 2))
-        case .review: return .review(Review(mark: 4, remarks: "Kind."))
+        case .review: return .review(Review(rating: 4, comment: "Kind."))
         case .followQueue: return .followQueue(billing)
         case .park: return .park(reason: "stock", until: now + .days(1))
         case .requestInfo: return .requestInfo(question: "Which lamp?")
-        case .waitForExternal: return .waitForExternal(party: carrier, reason: "parcel")
+        case .waitOnThirdParty: return .waitOnThirdParty(party: carrier, reason: "parcel")
         case .resume: return .resume
-        case .proposeSolution: return .proposeSolution(note: "fuse", message: "Change the fuse.")
+        case .resolve: return .resolve(note: "fuse", message: "Change the fuse.")
         case .acceptSolution: return .acceptSolution()
         case .rejectSolution: return .rejectSolution(reason: "")
         case .reopen: return .reopen(reason: "wrong fuse")
@@ -200,30 +200,30 @@ enum Fixture {
         case .erase: return .erase(reason: byStaff ? "asked for" : "")
         case .withdraw: return .withdraw
         case .remind: return .remind
-        case .noAnswer: return .noAnswer
+        case .noReply: return .noReply
         case .emailReplies: return .emailReplies
-        case .scheduleReply:
-            return .scheduleReply(text: "Change the fuse.", sendAt: now + .days(1), resolves: false)
-        case .sendScheduledReply: return .sendScheduledReply(entry: 0)
-        case .cancelScheduledReply: return .cancelScheduledReply(entry: 0, discard: true)
+        case .sendLater:
+            return .sendLater(text: "Change the fuse.", sendAt: now + .days(1), resolves: false)
+        case .sendNow: return .sendNow(entry: 0)
+        case .cancelSend: return .cancelSend(entry: 0, discard: true)
         case .holdReply: return .holdReply(.refused)
         case .markRead: return .markRead
-        case .signIn: return .signIn(subject: "17", name: "Ann Lind", address: "ann@example.com")
+        case .signIn: return .signIn(subject: "17", name: "Ann Lind", email: "ann@example.com")
         case .endChat: return .endChat
         case .update: return .update(FieldUpdate(title: "Broken lamp, hall"))
         case .addTag: return .addTag("hall")
         case .removeTag: return .removeTag("lamp")
         case .link:
             return .link(CaseLinkRecord(kind: byStaff ? .relatedTo : .followedUpBy, other: otherID))
-        case .attachInteraction: return .attachInteraction(Interaction(channel: .call), text: "")
+        case .attachInteraction: return .attachInteraction(Interaction(channel: .phone), text: "")
         case .reportCall:
             return .reportCall(CallReport(id: "c1", event: .answer, at: now, agent: freeAgent))
-        case .submitSurvey: return .submitSurvey(Survey(rating: 4, text: "quick"))
+        case .rate: return .rate(SatisfactionRating(rating: 4, text: "quick"))
         case .closeByTimer: return .closeByTimer(asOf: now)
         case .archive: return .archive(boundary: now)
         case .delivered: return .delivered(report())
         case .deliveryFailed: return .deliveryFailed(report(failure: "550 no such user"))
-        case .serviceLevel: return .serviceLevel(.answer)
+        case .sla: return .sla(.answer)
         }
     }
 
@@ -242,21 +242,21 @@ enum Fixture {
         )
     }
 
-    static func newCase(asOwner: Bool = false) -> NewCase {
+    static func newCase(asAssignee: Bool = false) -> NewCase {
         NewCase(
             title: "Broken lamp",
-            requester: Requester(principal: requester, name: "Anna", address: "anna@example.com"),
+            requester: Requester(identity: requester, name: "Anna", email: "anna@example.com"),
             channel: .email,
             firstMessage: CaseMessage(text: "It is dark."),
             queue: queue,
-            asOwner: asOwner
+            assignToMe: asAssignee
         )
     }
 
     static func command(_ action: CaseAction, by actor: Actor) -> CaseCommand {
         var target: CaseID? = id
         if case .create = action { target = nil }
-        let mail = action.name == .forward ? MailFacts(domain: "example.com") : nil
+        let mail = action.name == .forward ? MailContext(domain: "example.com") : nil
         return CaseCommand(actor: actor, target: target, action: action, salt: salt, mail: mail)
     }
 
@@ -281,7 +281,7 @@ extension CaseRecord {
         var record = self
         let since = Fixture.now + .days(-7)
         record.noReply = NoReplyWait(since: since, remindAt: Fixture.now, mailDomain: "example.com")
-        record.dueAt = Fixture.now
+        record.nextTimerAt = Fixture.now
         return record
     }
 
@@ -289,7 +289,7 @@ extension CaseRecord {
     var withUnseenReply: CaseRecord {
         var record = self
         record.chat = LiveChatRecord(widget: "shop", lastReply: 1, emailAt: Fixture.now)
-        if status == .resolved { record.dueAt = nil }
+        if status == .resolved { record.nextTimerAt = nil }
         return record
     }
 }
@@ -310,5 +310,5 @@ extension Result {
 
 extension CaseEvent {
     /// Whether the whole event is hidden from the requester.
-    var isStaffOnly: Bool { redactedForRequester() == nil }
+    var isInternal: Bool { redactedForRequester() == nil }
 }

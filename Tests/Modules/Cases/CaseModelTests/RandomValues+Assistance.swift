@@ -23,6 +23,6 @@ extension RandomValues {
     }
 
     private mutating func articleReference() -> ArticleReference {
-        ArticleReference(id: text(), title: text(), version: number())
+        ArticleReference(slug: text(), title: text(), version: number())
     }
 }

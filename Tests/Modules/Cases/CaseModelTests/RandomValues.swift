@@ -36,7 +36,7 @@ struct RandomValues {
 
     mutating func digest() -> SHA256Digest { SHA256Digest(hashing: bytes(4)) }
     mutating func time() -> Timestamp { Timestamp(rawValue: Int64(bitPattern: random.next())) }
-    mutating func principal() -> PrincipalID { PrincipalID(text()) }
+    mutating func user() -> UserID { UserID(text()) }
     mutating func queue() -> QueueID { QueueID(text()) }
     mutating func team() -> TeamID { TeamID(text()) }
     mutating func role() -> Role { pick(Role.allCases) }
@@ -45,7 +45,9 @@ struct RandomValues {
     mutating func priority() -> Priority { pick(Priority.allCases) }
     mutating func channel() -> CaseChannel { pick(CaseChannel.allCases) }
     mutating func pair() -> NamedValue { NamedValue(text(), text()) }
-    mutating func survey() -> Survey { Survey(rating: bytes(1)[0], text: text()) }
+    mutating func survey() -> SatisfactionRating {
+        SatisfactionRating(rating: bytes(1)[0], text: text())
+    }
     mutating func epoch() -> Epoch { Epoch(incarnation: number(), term: Term(number())) }
     mutating func limit() -> UInt32 { UInt32(truncatingIfNeeded: number()) }
 
@@ -62,7 +64,7 @@ struct RandomValues {
     }
 
     mutating func requester() -> Requester {
-        Requester(principal: principal(), name: text(), address: text(), phone: text())
+        Requester(identity: user(), name: text(), email: text(), phone: text())
     }
 
     mutating func target() -> EscalationTarget {
@@ -71,7 +73,7 @@ struct RandomValues {
 
     mutating func escalation() -> Escalation {
         Escalation(
-            by: principal(),
+            author: user(),
             reason: text(),
             target: target(),
             cause: maybe { $0.handOver() }
@@ -82,27 +84,27 @@ struct RandomValues {
         pick([.requester, .external(party: text(), reason: text())])
     }
 
-    mutating func queueFacts() -> QueueFacts { QueueFacts(id: queue(), team: team()) }
+    mutating func queueRef() -> QueueRef { QueueRef(id: queue(), team: team()) }
 
-    mutating func agentFacts() -> AgentFacts {
-        AgentFacts(id: principal(), role: role(), teams: list { $0.team() }, isAvailable: flag())
+    mutating func agentInfo() -> AgentInfo {
+        AgentInfo(id: user(), role: role(), teams: list { $0.team() }, isAvailable: flag())
     }
 
     mutating func actor() -> Actor {
         Actor(
-            id: principal(),
+            id: user(),
             role: role(),
             teams: list { $0.team() },
             queues: list { $0.queue() },
             sendsIn: list { $0.queue() },
-            aliases: list { $0.principal() },
+            aliases: list { $0.user() },
             directoryVersion: number(),
             origin: text()
         )
     }
 
     mutating func attachment() -> Attachment {
-        Attachment(fileName: text(), mediaType: text(), byteCount: number(), sha256: digest())
+        Attachment(fileName: text(), contentType: text(), size: number(), sha256: digest())
     }
 
     mutating func interaction() -> Interaction {
@@ -135,13 +137,13 @@ struct RandomValues {
             channel: channel(),
             channelInfo: list { $0.pair() },
             firstMessage: message(),
-            queue: queueFacts(),
+            queue: queueRef(),
             priority: priority(),
             tags: list { $0.text() },
             fields: list { $0.pair() },
             links: list { $0.link() },
-            asOwner: flag(),
-            alsoFor: list { $0.queueFacts() },
+            assignToMe: flag(),
+            alsoFor: list { $0.queueRef() },
             acknowledgement: text()
         )
     }
@@ -150,7 +152,7 @@ struct RandomValues {
         TriggerRun(names: list { $0.text() }, addressedTo: queue(), noAssistant: flag())
     }
 
-    mutating func mailFacts() -> MailFacts { MailFacts(domain: text(), incarnation: number()) }
+    mutating func mailFacts() -> MailContext { MailContext(domain: text(), incarnation: number()) }
 
     mutating func report() -> DeliveryReport {
         DeliveryReport(
@@ -181,7 +183,7 @@ struct RandomValues {
         FieldUpdate(
             title: maybe { $0.text() },
             requesterName: maybe { $0.text() },
-            requesterAddress: maybe { $0.text() },
+            requesterEmail: maybe { $0.text() },
             requesterPhone: maybe { $0.text() },
             priority: maybe { $0.priority() },
             fields: list { $0.pair() }
@@ -203,9 +205,9 @@ struct RandomValues {
         record.channel = channel()
         record.channelInfo = list { $0.pair() }
         record.updatedAt = time()
-        record.owner = maybe { $0.principal() }
-        record.ownerRole = maybe { $0.role() }
-        record.ownershipVersion = number()
+        record.assignee = maybe { $0.user() }
+        record.assigneeRole = maybe { $0.role() }
+        record.assignmentVersion = number()
         record.priority = priority()
         record.tags = list { $0.text() }
         record.fields = list { $0.pair() }
@@ -214,15 +216,15 @@ struct RandomValues {
         record.assistance = maybe { $0.assistance() }
         let mention = maybe {
             MentionRecord(
-                name: PrincipalID($0.text()),
-                by: PrincipalID($0.text()),
+                name: UserID($0.text()),
+                author: UserID($0.text()),
                 entry: 3,
-                at: .zero
+                createdAt: .zero
             )
         }
         record.mentions = mention.map { [$0] } ?? []
         record.assignedFrom = maybe { $0.status() }
-        record.declinedBy = maybe { $0.principal() }
+        record.declinedBy = maybe { $0.user() }
         record.queuedAt = time()
         record.returnedFrom = maybe { $0.role() }
         record.backSince = maybe { $0.time() }
@@ -247,17 +249,17 @@ struct RandomValues {
         record.answers = limit()
         record.hasSpoken = flag()
         record.wasHandedOn = flag()
-        record.dueAt = maybe { $0.time() }
+        record.nextTimerAt = maybe { $0.time() }
         record.closedAt = maybe { $0.time() }
         record.archivedAt = maybe { $0.time() }
         record.reopenCount = limit()
         record.firstResponseAt = maybe { $0.time() }
         record.entryCount = number()
         record.auditHead = digest()
-        record.survey = maybe { $0.survey() }
-        record.isSurveyOutdated = flag()
-        record.alsoFor = list { $0.queueFacts() }
-        record.ownedSince = maybe { $0.time() }
+        record.satisfactionRating = maybe { $0.survey() }
+        record.isRatingOutdated = flag()
+        record.alsoFor = list { $0.queueRef() }
+        record.assignedSince = maybe { $0.time() }
         record.waitsSince = maybe { $0.time() }
         record.workedOnSince = maybe { $0.time() }
         record.workTime = .seconds(Int64(below(100)))
@@ -266,23 +268,23 @@ struct RandomValues {
         record.schedule = maybe {
             ReplySchedule(
                 entry: $0.number(),
-                author: $0.principal(),
+                author: $0.user(),
                 role: $0.role(),
                 sendAt: $0.time(),
                 holdReason: $0.maybe { $0.pick(HoldReason.allCases) }
             )
         }
         record.draftEntry = number()
-        record.copies = list { $0.text() }
+        record.cc = list { $0.text() }
         record.isUnread = flag()
         record.alerts = list {
             SupervisorAlertRecord(
-                reason: $0.pick(HelpReason.allCases),
+                reason: $0.pick(AlertReason.allCases),
                 since: $0.time(),
                 isOver: $0.flag()
             )
         }
-        let (mover, instant) = (principal(), time())
+        let (mover, instant) = (user(), time())
         if flag() { record.moved = QueueMove(of: record, by: mover, at: instant) }
         return record
     }
@@ -307,7 +309,7 @@ struct RandomValues {
         let opening = OpeningHours.Opening(from: 480, to: 1_020)
         let hours = OpeningHours(
             text: text(),
-            zone: text(),
+            timeZone: text(),
             week: flag() ? [] : .init(repeating: .init([opening]), count: 7),
             holidays: [Int64(below(100))],
             offsets: [OpeningHours.Offset(from: time(), ahead: .seconds(3_600))]
@@ -315,7 +317,7 @@ struct RandomValues {
         return QueueService(
             levels: [level],
             hours: hours,
-            callsForHelp: flag(),
+            alertWhenOverdue: flag(),
             noReply: noReply(),
             team: maybe { $0.team() },
             keepsOpen: flag()
@@ -324,35 +326,35 @@ struct RandomValues {
 
     mutating func caseAction() -> CaseAction {
         switch action() {
-        case .create, .createAsOwner: .create(newCase())
-        case .comment: .comment(message())
+        case .create, .createAssigned: .create(newCase())
+        case .reply: .reply(message())
         case .automaticReply: .automaticReply(message())
         case .note: .note(text())
         case .draft: .draft(text())
-        case .scheduleReply: .scheduleReply(text: text(), sendAt: time(), resolves: flag())
-        case .cancelScheduledReply: .cancelScheduledReply(entry: number(), discard: flag())
+        case .sendLater: .sendLater(text: text(), sendAt: time(), resolves: flag())
+        case .cancelSend: .cancelSend(entry: number(), discard: flag())
         case .holdReply: .holdReply(pick(HoldReason.allCases))
-        case .signIn: .signIn(subject: text(), name: text(), address: text())
-        case .assign: .assign(agentFacts())
+        case .signIn: .signIn(subject: text(), name: text(), email: text())
+        case .assign: .assign(agentInfo())
         case .decline: .decline(reason: text())
         case .escalate: .escalate(reason: text(), target: target(), summary: text())
-        case .callForHelp: .callForHelp(pick(HelpReason.allCases))
-        case .markSender: .markSender(Sender(address: text(), kind: pick(SenderKind.allCases)))
+        case .supervisorAlert: .supervisorAlert(pick(AlertReason.allCases))
+        case .markSender: .markSender(Sender(email: text(), kind: pick(SenderKind.allCases)))
         case .forward: .forward(to: text(), text: text(), entry: number())
         case .split: .split(entry: number(), defaultQueue: Fixture.queue)
-        case .review: .review(Review(mark: limit(), remarks: text()))
+        case .review: .review(Review(rating: limit(), comment: text()))
         case .followQueue: .followQueue(team())
         case .park: .park(reason: text(), until: maybe { $0.time() })
         case .requestInfo: .requestInfo(question: text())
-        case .waitForExternal: .waitForExternal(party: text(), reason: text())
-        case .proposeSolution: .proposeSolution(note: text(), message: text())
+        case .waitOnThirdParty: .waitOnThirdParty(party: text(), reason: text())
+        case .resolve: .resolve(note: text(), message: text())
         case .acceptSolution: .acceptSolution(words: text())
         case .rejectSolution: .rejectSolution(reason: text())
         case .reopen: .reopen(reason: text())
         case .close: .close(notes: text())
-        case .transferToQueue: .transferToQueue(queueFacts(), reason: text())
-        case .transferToAgent: .transferToAgent(agentFacts(), reason: text())
-        case .reassign: .reassign(agentFacts(), reason: text())
+        case .transferToQueue: .transferToQueue(queueRef(), reason: text())
+        case .transferToAgent: .transferToAgent(agentInfo(), reason: text())
+        case .reassign: .reassign(agentInfo(), reason: text())
         case .release: .release(note: text())
         case .markSpam: .markSpam
         case .delete: .delete(reason: text())
@@ -363,13 +365,13 @@ struct RandomValues {
         case .removeTag: .removeTag(text())
         case .link: .link(link())
         case .attachInteraction: .attachInteraction(interaction(), text: text())
-        case .submitSurvey: .submitSurvey(survey())
+        case .rate: .rate(survey())
         case .closeByTimer: .closeByTimer(asOf: time())
         case .archive: .archive(boundary: time())
         case .delivered: .delivered(report())
         case .deliveryFailed: .deliveryFailed(report())
-        case .serviceLevel: .serviceLevel(pick(ServiceGoal.allCases))
-        case let name: Fixture.action(name, by: .owner)
+        case .sla: .sla(pick(ServiceGoal.allCases))
+        case let name: Fixture.action(name, by: .assignee)
         }
     }
 
@@ -381,7 +383,7 @@ struct RandomValues {
             expectedVersion: maybe { $0.number() },
             salt: bytes(16),
             reopenWindow: TimeSpan(milliseconds: Int64(bitPattern: random.next())),
-            escalationQueue: maybe { $0.queueFacts() },
+            escalationQueue: maybe { $0.queueRef() },
             mail: maybe { $0.mailFacts() },
             assignment: maybe { $0.assignmentFacts() },
             copies: CopyChoice(added: list { $0.text() }, removed: list { $0.text() }),
@@ -398,22 +400,22 @@ struct RandomValues {
             priority: maybe { $0.priority() },
             addTags: list { $0.text() },
             removeTags: list { $0.text() },
-            queue: maybe { $0.queueFacts() },
+            queue: maybe { $0.queueRef() },
             assignee: maybe { _ in Fixture.freeAgent },
             unassigns: flag(),
             isMacro: flag()
         )
     }
 
-    mutating func assignmentFacts() -> AssignmentFacts {
+    mutating func assignmentFacts() -> AssignmentContext {
         let capacity: Capacity =
             flag()
             ? .full(maximum: limit())
             : .reserved(Reservation(epoch: epoch(), number: number()))
-        return AssignmentFacts(
+        return AssignmentContext(
             capacity: maybe { _ in capacity },
-            owner: maybe { OwnerFacts(id: $0.principal(), isThere: $0.flag()) },
-            offerTime: maybe { .seconds(Int64($0.below(100))) }
+            assignee: maybe { AssigneeInfo(id: $0.user(), isThere: $0.flag()) },
+            acceptTimeout: maybe { .seconds(Int64($0.below(100))) }
         )
     }
 
@@ -422,28 +424,28 @@ struct RandomValues {
         case 0: .created(newCase())
         case 1: .statusChanged(from: status(), to: status(), action: action(), reason: text())
         case 2:
-            .ownerChanged(
-                from: maybe { $0.principal() },
-                to: maybe { $0.principal() },
+            .assigneeChanged(
+                from: maybe { $0.user() },
+                to: maybe { $0.user() },
                 role: maybe { $0.role() }
             )
-        case 3: .queueChanged(from: queue(), to: queueFacts())
+        case 3: .queueChanged(from: queue(), to: queueRef())
         case 4: .commentAdded(message(), byThirdParty: flag())
         case 5: .noteAdded(text: text(), interaction: maybe { $0.interaction() })
         case 6: .escalated(escalation())
         case 7: .parked(reason: text(), until: maybe { $0.time() })
         case 8: .waiting(pendingReason())
         case 9: .assignedFrom(status(), until: maybe { $0.time() })
-        case 10: .declined(by: principal())
+        case 10: .declined(by: user())
         case 11: .resolved(at: time(), dueAt: time())
         case 12: .reopened
         case 13: .fieldChanged(name: text(), from: text(), to: text())
         case 14: .tagChanged(tag: text(), added: flag())
         case 15: .linked(link())
         case 16: .interactionAttached(interaction(), text: text())
-        case 17: .surveySubmitted(survey())
+        case 17: .rated(survey())
         case 18: .deliveryEnded(report())
-        case 19: .serviceLevel(pick(ServiceGoal.allCases), isLate: flag())
+        case 19: .sla(pick(ServiceGoal.allCases), isLate: flag())
         case 20:
             pick([
                 .drafted(text: text()), .replyHeld(pick(HoldReason.allCases)),
@@ -457,8 +459,8 @@ struct RandomValues {
                     )
                 ),
             ])
-        case 21: .calledForHelp(pick(HelpReason.allCases))
-        case 22: flag() ? .helped : .triggered(triggerRun())
+        case 21: .supervisorAlerted(pick(AlertReason.allCases))
+        case 22: flag() ? .alertDismissed : .triggered(triggerRun())
         default: .erased(reason: text())
         }
     }
@@ -468,24 +470,24 @@ struct RandomValues {
         case 0: .notFound
         case 1: .wrongStatus(action: action(), status: status())
         case 2: .wrongRole(action: action(), role: role())
-        case 3: .notOwner(action: action())
+        case 3: .notAssignee(action: action())
         case 4: .notRequester
         case 5: .wrongTeam(team: team())
         case 6: .missing(field: text())
         case 7: .invalid(field: text(), reason: text())
         case 8: .tooLong(field: text(), limit: limit())
         case 9: .staleVersion(current: number())
-        case 10: .unsuitableAgent(id: principal(), reason: text())
+        case 10: .unsuitableAgent(id: user(), reason: text())
         case 11: .needsSupervisor
-        case 12: .overLimit(agent: principal(), maximum: limit())
+        case 12: .overLimit(agent: user(), maximum: limit())
         case 13: .notDue(dueAt: time())
         case 14: .alreadyDone(action: action())
         case 15: .keyReused
         case 16: .queueClosed(queue())
-        case 17: .ownerAtWork(principal())
+        case 17: .assigneeActive(user())
         case 18: .notByLink(action: action())
         case 19: .draftsOnly(queue())
-        case 20: .noWay(action: action())
+        case 20: .unreachable(action: action())
         default: .staleEpoch
         }
     }
@@ -496,19 +498,19 @@ struct RandomValues {
             .onCase(
                 command(),
                 IdempotencyScope(
-                    principal: principal(),
+                    user: user(),
                     method: text(),
                     key: text(),
                     requestHash: digest()
                 )
             )
-        case 1: .claim(key: text(), channel: principal(), contentHash: digest())
-        case 2: .recordClaim(key: text(), channel: principal(), caseID: caseID())
+        case 1: .claim(key: text(), channel: user(), contentHash: digest())
+        case 2: .recordClaim(key: text(), channel: user(), caseID: caseID())
         case 3: .sweep(epoch: epoch(), asOf: time(), limit: limit())
         case 4: .beginNight(epoch: epoch(), night: number(), boundary: time())
         case 5: .archivePage(epoch: epoch(), night: number(), boundary: time(), limit: limit())
-        case 6: .ownerGone(epoch: epoch(), principal: principal(), limit: limit())
-        case 7: .ownerBack(epoch: epoch(), principal: principal())
+        case 6: .assigneeGone(epoch: epoch(), user: user(), limit: limit())
+        case 7: .assigneeBack(epoch: epoch(), user: user())
         case 8: .closeQueue(queue(), until: maybe { $0.time() })
         case 9:
             .beginDelivery(
@@ -523,14 +525,14 @@ struct RandomValues {
             .offer(
                 epoch: epoch(),
                 caseID(),
-                to: agentFacts(),
+                to: agentInfo(),
                 reservation: number(),
                 lasting: maybe { .seconds(Int64($0.below(100))) }
             )
         case 12: .endReservations(epoch: epoch(), through: number())
         case 13: .setService(version: number(), QueueServices([queue(): service()]))
         case 14: .retryDeliveries(of: maybe { $0.caseID() }, limit: limit())
-        case 15: .refuseMail(key: text(), RefusedMailRecord(from: text(), reason: text()))
+        case 15: .rejectEmail(key: text(), RejectedEmailRecord(from: text(), reason: text()))
         default: .allowAutomatic(address: text(), perHour: limit(), key: text())
         }
     }
@@ -547,8 +549,8 @@ struct RandomValues {
                     id: caseID(),
                     version: number(),
                     status: status(),
-                    owner: maybe { $0.principal() },
-                    at: time()
+                    assignee: maybe { $0.user() },
+                    createdAt: time()
                 )
             )
         case 1: .refused(refusal())
@@ -569,7 +571,7 @@ struct RandomValues {
             caseID: caseID(),
             version: number(),
             at: time(),
-            actor: principal(),
+            actor: user(),
             role: role(),
             action: .park,
             before: flag() ? outline : nil,

@@ -324,6 +324,6 @@ extension ShardCommand {
     /// small and needs no existing case.
     static func claim(_ key: String) -> ShardCommand {
         let hash = SHA256Digest(hashing: Array(key.utf8))
-        return .claim(key: key, channel: PrincipalID("channel:mail"), contentHash: hash)
+        return .claim(key: key, channel: UserID("channel:mail"), contentHash: hash)
     }
 }

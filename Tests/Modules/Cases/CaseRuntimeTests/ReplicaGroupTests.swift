@@ -142,8 +142,8 @@ import Testing
         try await group.expectEqual([1, 2, 3])
         let claims = try group.node(old).host.machine.read { reader throws(StoreError) in
             (
-                try reader.claim(key: "lost", channel: PrincipalID("channel:mail")),
-                try reader.claim(key: "kept", channel: PrincipalID("channel:mail"))
+                try reader.claim(key: "lost", channel: UserID("channel:mail")),
+                try reader.claim(key: "kept", channel: UserID("channel:mail"))
             )
         }
         #expect(claims.0 == nil && claims.1 != nil)

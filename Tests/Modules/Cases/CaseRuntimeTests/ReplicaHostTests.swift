@@ -58,7 +58,7 @@ private final class EchoMachine: StateMachine {
 
     var file: (any MachineFile)? { nil }
 
-    func apply(_ entries: [Entry]) throws -> [LogIndex?] {
+    func apply(_ entries: [LogEntry]) throws -> [LogIndex?] {
         try state.withLock { state in
             switch state.fault {
             case .none, .diskFullAtCommit: break

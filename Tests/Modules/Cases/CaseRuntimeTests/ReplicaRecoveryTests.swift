@@ -24,11 +24,11 @@ import Testing
     private var path: String { temporary.path }
     private var location: StoreLocation { GroupNode.location(path) }
 
-    private func claim(_ number: UInt64) -> Entry {
+    private func claim(_ number: UInt64) -> LogEntry {
         let command = ShardCommand.claim("k\(number)")
         let at = Timestamp(millisecondsSince1970: 1_772_366_400_000)
         let payload = StampedShardCommand(at: at, command: command).encodedBytes
-        return Entry(term: Term(1), index: LogIndex(number), payload: payload)
+        return LogEntry(term: Term(1), index: LogIndex(number), payload: payload)
     }
 
     private func openWriter() throws -> LogWriter {
@@ -48,7 +48,7 @@ import Testing
         return ShardMachine(store: store) { Issue.record($0) }
     }
 
-    private func apply(_ entries: [Entry], to machine: ShardMachine) throws {
+    private func apply(_ entries: [LogEntry], to machine: ShardMachine) throws {
         _ = try machine.apply(entries)
         try machine.commit()
     }
@@ -172,7 +172,7 @@ import Testing
     /// entries were written but before the Raft hard state was.
     @Test func aTermBehindItsEntriesIsRaised() throws {
         try prepare(entries: 12, applied: 7)
-        let entry = Entry(term: Term(5), index: LogIndex(13))
+        let entry = LogEntry(term: Term(5), index: LogIndex(13))
         try writeLog { try $0.append([.entries(GroupNode.group, [entry])]) }
         for _ in 0..<2 {
             let writer = try openWriter()
@@ -198,7 +198,7 @@ import Testing
         // configuration.
         let four = Configuration(voters: [2, 3, 4].map { NodeID($0) })
         let machine = try machine(at: location)
-        let change = Entry(term: Term(1), index: LogIndex(1), kind: .configurationChange)
+        let change = LogEntry(term: Term(1), index: LogIndex(1), kind: .configurationChange)
         var committed = change
         committed.configuration = four.encodedBytes
         _ = try machine.apply([committed])

@@ -28,10 +28,10 @@ import Testing
     private var lamp: NewCase {
         NewCase(
             title: "Lamp",
-            requester: Requester(principal: PrincipalID("kim")),
+            requester: Requester(identity: UserID("kim")),
             channel: .email,
             firstMessage: CaseMessage(text: "It is dark."),
-            queue: QueueFacts(id: QueueID("default"), team: team)
+            queue: QueueRef(id: QueueID("default"), team: team)
         )
     }
 
@@ -55,19 +55,19 @@ import Testing
         _ machine: ShardMachine
     ) throws -> CaseReceipt {
         let command = CaseCommand(
-            actor: Actor(id: PrincipalID("boss"), role: role, teams: [team]),
+            actor: Actor(id: UserID("boss"), role: role, teams: [team]),
             target: id,
             action: action,
             salt: [UInt8](repeating: 7, count: CaseLimits.saltBytes)
         )
         let scope = IdempotencyScope(
-            principal: command.actor.id,
+            user: command.actor.id,
             method: "test",
             key: "k\(index)",
             requestHash: SHA256Digest(hashing: command.encodedBytes)
         )
         let stamped = StampedShardCommand(at: start, command: .onCase(command, scope))
-        let entry = Entry(
+        let entry = LogEntry(
             term: Term(1),
             index: LogIndex(index),
             payload: stamped.encodedBytes

@@ -17,7 +17,7 @@ struct RandomLog {
     /// The merges and undos that have begun. Other commands come between their steps.
     private var mergers: [CaseMerger] = []
 
-    var entries: [Entry] { maker.entries }
+    var entries: [LogEntry] { maker.entries }
 
     /// With `hasChats`, the log begins in the newest version and many of its cases are live chats.
     /// With `hasMerges`, it does so too, and cases are merged and their merges undone.
@@ -136,7 +136,7 @@ struct RandomLog {
         // key.
         let key = "k\(Int.random(in: 0..<5_000, using: &random))"
         var command = command
-        if chance(of: 60) { command.mail = MailFacts(domain: "example.com", incarnation: 1) }
+        if chance(of: 60) { command.mail = MailContext(domain: "example.com", incarnation: 1) }
         return .onCase(command, maker.scope(command, key: key))
     }
 
@@ -157,7 +157,7 @@ struct RandomLog {
                 priority: pick(Priority.allCases),
                 tags: chance(of: 20) ? ["vip"] : [],
                 raw: raw,
-                asOwner: byStaff,
+                asAssignee: byStaff,
                 alsoFor: number.isMultiple(of: 7) ? [People.otherQueue] : [],
                 acknowledgement: chance(of: 30) ? "It has come." : ""
             )
@@ -172,13 +172,13 @@ struct RandomLog {
             People.anna, People.bo, People.boss, People.robot, People.sven, People.mail,
         ])
         switch action {
-        case .acceptSolution, .rejectSolution, .submitSurvey:
-            actor = Actor(id: record.requester.principal, role: .requester)
+        case .acceptSolution, .rejectSolution, .rate:
+            actor = Actor(id: record.requester.identity, role: .requester)
         default:
-            if let owner = record.owner, chance(of: 60) {
-                actor = [People.anna, People.bo, People.boss].first { $0.id == owner } ?? actor
+            if let assignee = record.assignee, chance(of: 60) {
+                actor = [People.anna, People.bo, People.boss].first { $0.id == assignee } ?? actor
             } else if chance(of: 20) {
-                actor = Actor(id: record.requester.principal, role: .requester)
+                actor = Actor(id: record.requester.identity, role: .requester)
             }
         }
         let version: UInt64? = chance(of: 10) ? record.version &- (chance(of: 50) ? 1 : 0) : nil
@@ -194,18 +194,18 @@ struct RandomLog {
         let raw: [UInt8] = chance(of: 20) ? Array("raw \(number)".utf8) : []
         let mail = Interaction(channel: .email, externalKey: "m\(number)", raw: raw)
         return pick([
-            .comment(CaseMessage(text: "comment \(number)")),
-            .comment(CaseMessage(text: "mail \(number)", interaction: mail)),
+            .reply(CaseMessage(text: "comment \(number)")),
+            .reply(CaseMessage(text: "mail \(number)", interaction: mail)),
             .note("note \(number)"), .draft("draft \(number)"),
             .assignToMe, .assignToMe, .accept,
             .decline(reason: "no"),
             .assign(agent), .reassign(agent, reason: "r"), .park(reason: "p", until: until),
             .park(reason: "p", until: nil), .resume, .requestInfo(question: "q \(number)"),
-            .waitForExternal(party: "depot", reason: "part"),
-            .proposeSolution(note: "n \(number)", message: "m \(number)"),
-            .proposeSolution(note: "n", message: "m"), .acceptSolution(words: "Thanks"),
-            .proposeSolution(note: "once more", message: "m"),
-            .proposeSolution(note: "n", message: ""), .proposeSolution(note: "", message: ""),
+            .waitOnThirdParty(party: "depot", reason: "part"),
+            .resolve(note: "n \(number)", message: "m \(number)"),
+            .resolve(note: "n", message: "m"), .acceptSolution(words: "Thanks"),
+            .resolve(note: "once more", message: "m"),
+            .resolve(note: "n", message: ""), .resolve(note: "", message: ""),
             .markRead,
             .rejectSolution(reason: "no"), .reopen(reason: "r"), .close(notes: "done"),
             .close(notes: "done"), chance(of: 50) ? .delete(reason: "spam") : .accept, .restore,
@@ -214,14 +214,16 @@ struct RandomLog {
             chance(of: 20) ? .erase(reason: "spam") : .resume, .addTag("vip"), .removeTag("vip"),
             .update(FieldUpdate(title: "title \(number)", priority: .urgent)),
             .escalate(reason: "e", target: .supervisor, summary: "s"),
-            .transferToQueue(People.otherQueue, reason: "t"), .takeBack, .takeBack, .helped,
+            .transferToQueue(People.otherQueue, reason: "t"), .undoTransfer, .undoTransfer,
+            .dismissAlert,
             .update(FieldUpdate(title: "urgent \(number)", priority: .urgent)),
-            .submitSurvey(Survey(rating: 4, text: "fine")), .automaticReply(CaseMessage(text: "a")),
+            .rate(SatisfactionRating(rating: 4, text: "fine")),
+            .automaticReply(CaseMessage(text: "a")),
             .attachInteraction(mail, text: "a"),
-            .scheduleReply(text: "later \(number)", sendAt: until, resolves: chance(of: 30)),
+            .sendLater(text: "later \(number)", sendAt: until, resolves: chance(of: 30)),
             chance(of: 50)
-                ? .sendScheduledReply(entry: 0)
-                : .cancelScheduledReply(entry: 0, discard: chance(of: 50)),
+                ? .sendNow(entry: 0)
+                : .cancelSend(entry: 0, discard: chance(of: 50)),
         ])
     }
 
@@ -231,7 +233,7 @@ struct RandomLog {
         guard !chats.isEmpty, !chance(of: 15) else {
             let address = chance(of: 70) ? "kim@example.org" : ""
             var new = NewCase(
-                requester: Requester(principal: PrincipalID("visitor:1"), address: address),
+                requester: Requester(identity: UserID("visitor:1"), email: address),
                 channel: .chat,
                 firstMessage: CaseMessage(text: "Hello"),
                 queue: People.queue
@@ -243,9 +245,9 @@ struct RandomLog {
             return onCase(command(People.mail, .create(new)))
         }
         let record = pick(chats)
-        var visitor = Actor(id: record.requester.principal, role: .requester)
+        var visitor = Actor(id: record.requester.identity, role: .requester)
         (visitor.onlyCase, visitor.isVisitor) = (record.id, true)
-        let line = CaseAction.comment(CaseMessage(text: "line \(sent.count)"))
+        let line = CaseAction.reply(CaseMessage(text: "line \(sent.count)"))
         switch Int.random(in: 0..<10, using: &random) {
         case 0..<4:
             var reply = command(People.boss, line, on: record.id)
@@ -253,7 +255,7 @@ struct RandomLog {
             return onCase(reply)
         case 4: return onCase(command(visitor, line, on: record.id))
         case 5:
-            let update = FieldUpdate(requesterAddress: "lee@example.org")
+            let update = FieldUpdate(requesterEmail: "lee@example.org")
             return onCase(command(visitor, .update(update), on: record.id))
         case 6: return .sweep(epoch: naive.epoch, asOf: naive.now, limit: 6)
         default:
@@ -265,7 +267,7 @@ struct RandomLog {
     private mutating func drawClaim() -> ShardCommand {
         let key = "<\(Int.random(in: 0..<40, using: &random))@example.org>"
         if chance(of: 10) {
-            return .refuseMail(key: key, RefusedMailRecord(from: "a@b", reason: "r"))
+            return .rejectEmail(key: key, RejectedEmailRecord(from: "a@b", reason: "r"))
         }
         guard chance(of: 50), let record = naive.cases.last else {
             let hash = SHA256Digest(hashing: [UInt8.random(in: 0..<2, using: &random)])
@@ -317,14 +319,14 @@ struct RandomLog {
         let term = max(1, naive.epoch.term.rawValue + UInt64(chance(of: 10) ? 1 : 0))
         let epoch = Epoch(incarnation: 1, term: Term(chance(of: 10) ? term - 1 : term))
         let limit = UInt32.random(in: 1...6, using: &random)
-        let principal = pick([People.anna.id, People.bo.id])
+        let user = pick([People.anna.id, People.bo.id])
         let boundary = naive.boundary
         switch Int.random(in: 0..<17, using: &random) {
         case 16:
             let span = TimeSpan.seconds(Int64.random(in: 1...50_000, using: &random))
             let service = QueueService(
                 levels: SLAMetric.allCases.map { ServiceLevel($0, within: span) },
-                callsForHelp: chance(of: 50),
+                alertWhenOverdue: chance(of: 50),
                 noReply: NoReplyRule(
                     remindsAfter: chance(of: 80) ? .seconds(span.milliseconds / 3_000) : nil,
                     reminder: chance(of: 50) ? "Hello?" : "",
@@ -368,8 +370,8 @@ struct RandomLog {
             return .archivePage(epoch: epoch, night: night, boundary: boundary, limit: limit)
         default:
             return chance(of: 40)
-                ? .ownerGone(epoch: epoch, principal: principal, limit: limit)
-                : .ownerBack(epoch: epoch, principal: principal)
+                ? .assigneeGone(epoch: epoch, user: user, limit: limit)
+                : .assigneeBack(epoch: epoch, user: user)
         }
     }
 }

@@ -32,26 +32,26 @@ extension TemporaryDirectory {
 enum People {
     static let team = TeamID("support")
     static let otherTeam = TeamID("sales")
-    static let queue = QueueFacts(id: QueueID("mail"), team: team)
-    static let otherQueue = QueueFacts(id: QueueID("orders"), team: otherTeam)
-    static let anna = Actor(id: PrincipalID("anna"), role: .agent, teams: [team])
-    static let bo = Actor(id: PrincipalID("bo"), role: .agent, teams: [team])
-    static let sven = Actor(id: PrincipalID("sven"), role: .agent, teams: [otherTeam])
-    static let boss = Actor(id: PrincipalID("boss"), role: .supervisor, teams: [team])
-    static let quality = Actor(id: PrincipalID("quality"), role: .reviewer, teams: [team])
+    static let queue = QueueRef(id: QueueID("mail"), team: team)
+    static let otherQueue = QueueRef(id: QueueID("orders"), team: otherTeam)
+    static let anna = Actor(id: UserID("anna"), role: .agent, teams: [team])
+    static let bo = Actor(id: UserID("bo"), role: .agent, teams: [team])
+    static let sven = Actor(id: UserID("sven"), role: .agent, teams: [otherTeam])
+    static let boss = Actor(id: UserID("boss"), role: .supervisor, teams: [team])
+    static let quality = Actor(id: UserID("quality"), role: .reviewer, teams: [team])
     static let robot = Actor(
-        id: PrincipalID("robot"),
+        id: UserID("robot"),
         role: .aiAgent,
         teams: [team],
         queues: [queue.id]
     )
-    static let kim = Actor(id: PrincipalID("mailto:kim@example.org"), role: .requester)
-    static let lee = Actor(id: PrincipalID("mailto:lee@example.org"), role: .requester)
-    static let mail = Actor(id: PrincipalID("channel:mail"), role: .intake)
-    static let system = Actor(id: PrincipalID("system"), role: .system)
+    static let kim = Actor(id: UserID("mailto:kim@example.org"), role: .requester)
+    static let lee = Actor(id: UserID("mailto:lee@example.org"), role: .requester)
+    static let mail = Actor(id: UserID("channel:mail"), role: .intake)
+    static let system = Actor(id: UserID("system"), role: .system)
 
-    static func facts(_ actor: Actor) -> AgentFacts {
-        AgentFacts(id: actor.id, role: actor.role, teams: actor.teams)
+    static func facts(_ actor: Actor) -> AgentInfo {
+        AgentInfo(id: actor.id, role: actor.role, teams: actor.teams)
     }
 }
 
@@ -62,7 +62,7 @@ let firstEpoch = Epoch(incarnation: 1, term: Term(3))
 
 /// Builds a log by giving each command an index, a timestamp and an idempotency key.
 struct LogMaker {
-    private(set) var entries: [Entry] = []
+    private(set) var entries: [LogEntry] = []
     var now = noon
     var term = Term(1)
     private var keyCount = 0
@@ -76,7 +76,7 @@ struct LogMaker {
     mutating func add(payload: [UInt8], configuration: [UInt8]? = nil) {
         let index = LogIndex(UInt64(entries.count) + 1)
         entries.append(
-            Entry(
+            LogEntry(
                 term: term,
                 index: index,
                 payload: payload,
@@ -94,7 +94,7 @@ struct LogMaker {
     func scope(_ command: CaseCommand, key: String, hash: String? = nil) -> IdempotencyScope {
         let content = hash.map { Array($0.utf8) } ?? command.encodedBytes
         return IdempotencyScope(
-            principal: command.actor.id,
+            user: command.actor.id,
             method: "/casecluster.v1.Cases/\(command.action.name)",
             key: key,
             requestHash: SHA256Digest(hashing: content)
@@ -231,12 +231,12 @@ func newCase(
     _ title: String = "No light",
     by requester: Actor = People.kim,
     text: String = "The lamp is dark.",
-    queue: QueueFacts = People.queue,
+    queue: QueueRef = People.queue,
     priority: Priority = .normal,
     tags: [String] = [],
     raw: [UInt8] = [],
-    asOwner: Bool = false,
-    alsoFor: [QueueFacts] = [],
+    asAssignee: Bool = false,
+    alsoFor: [QueueRef] = [],
     acknowledgement: String = ""
 ) -> CaseAction {
     let interaction = raw.isEmpty ? nil : Interaction(channel: .email, externalKey: "m1", raw: raw)
@@ -244,16 +244,16 @@ func newCase(
         NewCase(
             title: title,
             requester: Requester(
-                principal: requester.id,
+                identity: requester.id,
                 name: "Kim",
-                address: ContactURI.address(in: requester.id.rawValue) ?? ""
+                email: ContactURI.address(in: requester.id.rawValue) ?? ""
             ),
             channel: .email,
             firstMessage: CaseMessage(text: text, interaction: interaction),
             queue: queue,
             priority: priority,
             tags: tags,
-            asOwner: asOwner,
+            assignToMe: asAssignee,
             alsoFor: alsoFor,
             acknowledgement: acknowledgement
         )

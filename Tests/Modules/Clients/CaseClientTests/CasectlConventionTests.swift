@@ -66,7 +66,7 @@ import Testing
         ("case list --stauts new", "Did you mean '--status'?", "casectl case list"),
         ("case list --status opne", "Did you mean 'open'?", "casectl case list"),
         ("case list -o jsn", "Did you mean 'json'?", "casectl case list"),
-        ("case comment X", "or - for standard input", "casectl case comment"),
+        ("case reply X", "or - for standard input", "casectl case reply"),
     ])
     func wrongUsageSaysWhatToDo(line: String, ending: String, command: String) throws {
         let invocation = Invocation(line.split(separator: " ").map(String.init))

@@ -95,55 +95,55 @@ import Testing
 
     @Test func everyVerbParsesToItsOperation() throws {
         let expected: [([String], CaseOperation)] = [
-            (["comment", "t"], .comment("t")), (["park", "--text", "r"], .park(reason: "r")),
-            (["resolve", "m", "--note", "n"], .proposeSolution(note: "n", message: "m")),
-            (["close", "--notes=n"], .close(notes: "n")), (["tag", "t"], .addTag("t")),
-            (["park", "--", "--reason"], .park(reason: "--reason")), (["dismiss-alert"], .helped),
-            (["comment", "--text", "t"], .comment("t")), (["note", "--text", "t"], .note("t")),
+            (["comment", "t"], .reply("t")), (["park", "--text", "r"], .park(reason: "r")),
+            (["resolve", "m", "--note", "n"], .resolve(note: "n", message: "m")),
+            (["close", "--text=n"], .close(notes: "n")), (["tag", "t"], .addTag("t")),
+            (["park", "--", "--text"], .park(reason: "--text")), (["dismiss-alert"], .dismissAlert),
+            (["comment", "--text", "t"], .reply("t")), (["note", "--text", "t"], .note("t")),
             (["assign", "--to", "anna"], .assign(to: "anna")), (["accept"], .accept),
-            (["decline", "--reason", "r"], .decline(reason: "r")),
+            (["decline", "--text", "r"], .decline(reason: "r")),
             (
-                ["escalate", "--reason", "r", "--to-team", "t", "--summary", "s"],
+                ["escalate", "--text", "r", "--to-team", "t", "--summary", "s"],
                 .escalate(to: .team(.init("t")), reason: "r", summary: "s")
             ),
             (
-                ["escalate", "--reason", "r", "--to-supervisor"],
+                ["escalate", "--text", "r", "--to-supervisor"],
                 .escalate(to: .supervisor, reason: "r")
             ),
-            (["park", "--reason", "r"], .park(reason: "r")),
+            (["park", "--text", "r"], .park(reason: "r")),
             (
-                ["park", "--reason", "r", "--until", "2025-01-31T12:00:00Z"],
+                ["park", "--text", "r", "--until", "2025-01-31T12:00:00Z"],
                 .park(reason: "r", until: .init(milliseconds: 1_738_324_800_000))
             ),
             (["draft", "--text", "d"], .draft("d")),
             (["request-info", "--text", "q"], .requestInfo("q")),
-            (["take-back"], .takeBack), (["helped"], .helped),
+            (["undo-transfer"], .undoTransfer), (["helped"], .dismissAlert),
             (["split", "--entry", "2"], .split(entry: 2)),
-            (["review", "--mark", "4"], .review(mark: 4)),
+            (["review", "--rating", "4"], .review(rating: 4)),
             (
-                ["mark-sender", "--address", "a@b.c", "--as", "machine"],
-                .markSender("a@b.c", as: .machine)
+                ["mark-sender", "--email", "a@b.c", "--as", "machine"],
+                .markSender("a@b.c", as: .automated)
             ),
-            (["comment", "c", "--keep-open"], .comment("c", keepOpen: true)), (["park"], .park()),
+            (["comment", "c", "--keep-open"], .reply("c", keepOpen: true)), (["park"], .park()),
             (
-                ["wait-external", "--party", "p", "--reason", "r"],
-                .waitForExternal(party: "p", reason: "r")
+                ["wait-on-third-party", "--party", "p", "--text", "r"],
+                .waitOnThirdParty(party: "p", reason: "r")
             ),
             (["resume"], .resume),
             (
-                ["propose-solution", "--note", "n", "--message", "m"],
-                .proposeSolution(note: "n", message: "m")
+                ["resolve", "--note", "n", "--text", "m"],
+                .resolve(note: "n", message: "m")
             ),
             (["accept-solution"], .acceptSolution),
             (["reject-solution"], .rejectSolution()),
-            (["reopen", "--reason", "r"], .reopen(reason: "r")),
-            (["close", "--notes", "n"], .close(notes: "n")), (["close"], .close()),
-            (["transfer-queue", "--to", "q"], .transfer(toQueue: "q")),
-            (["transfer-agent", "--to", "a"], .transfer(toAgent: "a")),
-            (["reassign", "--to", "a", "--reason", "r"], .reassign(to: "a", reason: "r")),
-            (["delete", "--reason", "r"], .delete(reason: "r")), (["restore"], .restore),
+            (["reopen", "--text", "r"], .reopen(reason: "r")),
+            (["close", "--text", "n"], .close(notes: "n")), (["close"], .close()),
+            (["transfer-to-queue", "--to", "q"], .transfer(toQueue: "q")),
+            (["transfer-to-agent", "--to", "a"], .transfer(toAgent: "a")),
+            (["reassign", "--to", "a", "--text", "r"], .reassign(to: "a", reason: "r")),
+            (["delete", "--text", "r"], .delete(reason: "r")), (["restore"], .restore),
             (["spam"], .markSpam),
-            (["erase", "--reason", "r", "--yes"], .erase(reason: "r")), (["withdraw"], .withdraw),
+            (["erase", "--text", "r", "--yes"], .erase(reason: "r")), (["withdraw"], .withdraw),
             (["mark-read"], .markRead),
             (
                 ["update", "--title", "t", "--priority", "high", "--field", "a=b=c"],
@@ -159,7 +159,7 @@ import Testing
             ),
             (["tag", "--tag", "t"], .addTag("t")), (["untag", "--tag", "t"], .removeTag("t")),
             (["undo-merge"], .undoMerge),
-            (["survey", "--rating", "5", "--text", "t"], .submitSurvey(rating: 5, text: "t")),
+            (["survey", "--rating", "5", "--text", "t"], .rate(rating: 5, text: "t")),
         ]
         for (arguments, action) in expected {
             let name = arguments[0]
@@ -169,21 +169,21 @@ import Testing
     }
 
     @Test(arguments: [
-        ["case", "escalate", id, "--reason", "r"],
-        ["case", "escalate", id, "--reason", "r", "--to-team", "t", "--to-supervisor"],
-        ["case", "escalate", id, "--reason", "-", "--summary", "-", "--to-supervisor"],
-        ["case", "propose-solution", id, "--note", "-", "--message", "-"],
+        ["case", "escalate", id, "--text", "r"],
+        ["case", "escalate", id, "--text", "r", "--to-team", "t", "--to-supervisor"],
+        ["case", "escalate", id, "--text", "-", "--summary", "-", "--to-supervisor"],
+        ["case", "resolve", id, "--note", "-", "--text", "-"],
         // A former name of an internal text must never reach the customer.
-        ["case", "comment", id, "--notes", "n"], ["case", "resolve", id, "--reason", "r"],
-        ["case", "comment", id, "a", "--text", "b"], ["case", "comment", id, "two", "words"],
-        ["case", "update", id], ["case", "survey", id, "--rating", "6"],
+        ["case", "reply", id, "--notes", "n"], ["case", "resolve", id, "--reason", "r"],
+        ["case", "reply", id, "a", "--text", "b"], ["case", "reply", id, "two", "words"],
+        ["case", "update", id], ["case", "rate", id, "--rating", "6"],
         ["case", "list", "--status", "cheerful"], ["case", "list", "--limit", "0"],
-        ["case", "comment", id], ["case", "comment", "--text", "t"],
-        ["case", "comment", id, "--text", "t", "--timeout", "soon"],
+        ["case", "reply", id], ["case", "reply", "--text", "t"],
+        ["case", "reply", id, "--text", "t", "--timeout", "soon"],
         ["case", "create"], ["agent", "add", "x", "--role", "requester"],
         ["agent", "add", "x", "--role", "system"],
         ["watch", "--from-start", "--resume-token", "t"],
-        ["intake", "mail"], ["intake", "mail", "-", "-"],
+        ["intake", "email"], ["intake", "email", "-", "-"],
         ["cluster", "status", "--token", "a", "--token-file", "b"],
     ])
     func wrongUsage(arguments: [String]) {
@@ -195,13 +195,13 @@ import Testing
     @Test func listQuery() throws {
         let arguments = [
             "case", "list", "--status", "new", "--status", "escalated", "--order", "queue",
-            "--owner", "me", "--limit", "700",
+            "--assignee", "me", "--limit", "700",
         ]
         let command = try #require(try Invocation(arguments).parse() as? ListCommand)
-        #expect(command.query.statuses == [.new, .escalated])
-        #expect(command.query.order == .queue)
-        #expect(command.query.owner == "me")
-        #expect(command.query.pageSize == 500)
+        #expect(command.request.statuses == [.new, .escalated])
+        #expect(command.request.order == .queue)
+        #expect(command.request.assignee == "me")
+        #expect(command.request.pageSize == 500)
     }
 
     @Test func everyCommandHasHelp() {

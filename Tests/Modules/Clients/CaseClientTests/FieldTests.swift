@@ -7,14 +7,16 @@ import Testing
 @Suite(.short) struct FieldTests {
     @Test(arguments: [1, 1_735_689_600_001, 1_900_000_000_999, Int64.max] as [Int64])
     func aDateKeepsItsMillisecond(milliseconds: Int64) {
-        let read = Case.with { $0.dueAtMs = milliseconds }
-        #expect(Case.with { $0.dueAt = read.dueAt }.dueAtMs == milliseconds)
+        let read = Case.with { $0.nextTimerAtMs = milliseconds }
+        #expect(Case.with { $0.nextTimerAt = read.nextTimerAt }.nextTimerAtMs == milliseconds)
     }
 
     @Test func zeroOnTheWireIsNoDate() {
-        #expect(Case().dueAt == nil)
-        #expect(Case.with { $0.dueAt = nil }.encodedBytes.isEmpty)
-        #expect(Case.with { $0.dueAtMs = 1_500 }.dueAt == Date(timeIntervalSince1970: 1.5))
+        #expect(Case().nextTimerAt == nil)
+        #expect(Case.with { $0.nextTimerAt = nil }.encodedBytes.isEmpty)
+        #expect(
+            Case.with { $0.nextTimerAtMs = 1_500 }.nextTimerAt == Date(timeIntervalSince1970: 1.5)
+        )
     }
 
     @Test func anIDTravelsAsItsText() {

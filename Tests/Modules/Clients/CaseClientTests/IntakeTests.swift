@@ -154,7 +154,7 @@ import Testing
         #expect(error(.unavailable).isUnanswered)
         // These errors must count as temporary (`isUnanswered`), so that the mail server retries and
         // does not bounce the customer's mail.
-        for kind in ["overloaded", "disk-full", "too-many-calls"] {
+        for kind in ["overloaded", "disk-full", "rate-limited"] {
             var failure = error(.resourceExhausted)
             failure.kindName = kind
             #expect(failure.isUnanswered, "\(kind)")

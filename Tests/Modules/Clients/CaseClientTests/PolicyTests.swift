@@ -59,11 +59,11 @@ import Testing
     @Test func deadlineDoesNotHideARateLimit() {
         var trial = RetryState(retry: CaseRetryPolicy(), ends: .distantFuture)
         let late = CaseClientError(code: .deadlineExceeded, kind: "", message: "")
-        _ = trial.note(.init(code: .resourceExhausted, kind: "too-many-calls", message: ""))
+        _ = trial.note(.init(code: .resourceExhausted, kind: "rate-limited", message: ""))
         let cutShort = trial.note(late)
         #expect(trial.verdict(cutShort).code == .deadlineExceeded, "a command may have happened")
         trial.isRead = true
-        #expect(trial.verdict(cutShort).kind == .tooManyCalls)
+        #expect(trial.verdict(cutShort).kind == .rateLimited)
         _ = trial.note(.init(code: .unavailable, kind: "not-leader", message: ""))
         #expect(trial.verdict(late).code == .deadlineExceeded)
     }
@@ -176,7 +176,7 @@ import Testing
         #expect(Role(label: "ai-agent") == .aiAgent)
         #expect(LinkKind.followUpOf.label == "follow-up-of")
         #expect(SubmitOutcome.followUp.label == "follow-up")
-        #expect(EntryKind.comment.label == "comment")
+        #expect(EntryKind.reply.label == "comment")
     }
 
     @Test func errorDescriptionIncludesTheIdempotencyKey() {

@@ -12,7 +12,7 @@ import Testing
 
     static func receipt() -> Receipt {
         .with {
-            $0.caseID = caseID
+            $0.id = caseID
             $0.version = 2
         }
     }
@@ -26,7 +26,7 @@ import Testing
             try .reply(Self.receipt()),
         ]
         try await withScript(script) { client, server in
-            let receipt = try await client.cases.execute(.comment("hello"), on: Self.caseID)
+            let receipt = try await client.cases.execute(.reply("hello"), on: Self.caseID)
             #expect(receipt.version == 2)
             let keys = try server.requests(ExecuteRequest.self).map(\.idempotencyKey)
             #expect(keys.count == 3)

@@ -77,7 +77,7 @@ final class ScriptedServer: Sendable {
         let scripted = ScriptedServer(script)
         var router = RPCRouter()
         let paths = [
-            "Cases/Create", "Cases/Execute", "Cases/Get", "Cases/List", "Cases/History",
+            "Cases/Create", "Cases/Execute", "Cases/Get", "Cases/List", "Cases/ListEntries",
             "Directory/ListTeams", "Intake/Submit", "Cluster/Status", "Directory/IssueToken",
             "Directory/RevokeToken",
         ]

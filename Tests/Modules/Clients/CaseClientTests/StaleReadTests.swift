@@ -14,7 +14,7 @@ import Testing
     @Test func staleReadsReturnTheirAge() async throws {
         let script = [
             try ScriptedServer.Answer.reply(Self.record, age: "250"),
-            try .reply(ListResponse(), age: "250"), try .reply(HistoryResponse(), age: "250"),
+            try .reply(ListResponse(), age: "250"), try .reply(ListEntriesResponse(), age: "250"),
         ]
         try await withScript(script) { client, server in
             let found = try await client.cases.getStale(
@@ -24,7 +24,7 @@ import Testing
             #expect(found.age == .milliseconds(250) && found.value.version == 4)
             let list = try await client.cases.listStale()
             #expect(list.age == .milliseconds(250))
-            let history = try await client.cases.historyStale(RetryTests.caseID)
+            let history = try await client.cases.listEntriesStale(RetryTests.caseID)
             #expect(history.age == .milliseconds(250))
             #expect(server.received.map(\.stale) == ["1", "1", "1"])
         }

@@ -159,7 +159,7 @@ import Testing
     @Test func entriesFollowThePageTokens() async throws {
         let script = try [(1, true), (2, false)].map { number, more in
             try ScriptedServer.Answer.reply(
-                HistoryResponse.with {
+                ListEntriesResponse.with {
                     $0.entries = [.with { $0.number = UInt64(number) }]
                     $0.nextPageToken = more ? "next" : ""
                 }
@@ -171,7 +171,7 @@ import Testing
                 numbers.append(entry.number)
             }
             #expect(numbers == [1, 2])
-            let tokens = try server.requests(HistoryRequest.self).map(\.pageToken)
+            let tokens = try server.requests(ListEntriesRequest.self).map(\.pageToken)
             #expect(tokens == ["", "next"])
         }
     }

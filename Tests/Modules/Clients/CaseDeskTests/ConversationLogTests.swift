@@ -18,9 +18,9 @@ import Testing
         _ kind: EntryKind,
         _ role: Role,
         by type: AuthorType,
-        _ change: (inout CaseEntry) -> Void = { _ in }
+        _ change: (inout Entry) -> Void = { _ in }
     ) -> String {
-        var entry = CaseEntry.with {
+        var entry = Entry.with {
             ($0.kind, $0.role, $0.text) = (kind, role, "Words")
             ($0.author.type, $0.author.id) = (type, role == .agent ? "eva" : "")
         }
@@ -30,14 +30,14 @@ import Testing
 
     @Test func callRecordIsShownAsAStaffEntry() {
         let call = markup(.created, .requester, by: .customer) {
-            ($0.channel, $0.interaction) = (.call, [NamedValue("agent", "eva")])
+            ($0.channel, $0.interaction) = (.phone, [NamedValue("agent", "eva")])
         }
         #expect(call.contains(#"class="entry us""#) && call.contains("<b>Eva Lind</b>"))
         #expect(!call.contains("Ann"))
     }
 
     @Test func mailThatClaimsOurAddressIsNotShownAsOurs() {
-        for kind in [EntryKind.created, .comment, .note] {
+        for kind in [EntryKind.created, .reply, .note] {
             let markup = markup(kind, .intake, by: kind == .created ? .customer : .thirdParty) {
                 ($0.channel, $0.author.email) = (.email, "help@example.com")
                 $0.interaction = [NamedValue("sender_warning", "own_address")]
@@ -51,8 +51,8 @@ import Testing
     @Test func entryKeepsItsAuthorWhenTheCustomerChanges() {
         var log = log
         log.customerChangedAt = 2
-        let entry = CaseEntry.with {
-            ($0.number, $0.kind, $0.role) = (1, .comment, .requester)
+        let entry = Entry.with {
+            ($0.number, $0.kind, $0.role) = (1, .reply, .requester)
             ($0.author.id, $0.author.email) = ("mailto:ben@example.org", "ben@example.org")
         }
         #expect(log.author(entry) == "ben@example.org")
@@ -75,7 +75,7 @@ import Testing
     /// If a third party writes to a case, their mail address is shown. Their display name alone
     /// could impersonate the customer.
     @Test func thirdPartyIsShownWithTheirAddress() {
-        let mail = markup(.comment, .intake, by: .thirdParty) {
+        let mail = markup(.reply, .intake, by: .thirdParty) {
             ($0.author.name, $0.author.email) = ("Ann", "ben@example.org")
         }
         #expect(mail.contains("<b>Ann (ben@example.org)</b>"))
@@ -92,7 +92,7 @@ import Testing
             (.status, "escalation", ""), (.erased, "", ""),
         ]
         let entries = events.map { kind, field, action in
-            CaseEntry.with {
+            Entry.with {
                 ($0.kind, $0.field, $0.action) = (kind, field, action)
                 ($0.role, $0.text) = (.system, "Stored in English")
             }
@@ -103,11 +103,11 @@ import Testing
 
     @Test func firstMessageAfterOurReplyIsUnreadEvenIfItIsAColleaguesNote() {
         let messages: [(EntryKind, Role, String)] = [
-            (.created, .requester, "ann"), (.comment, .agent, "sam"), (.note, .agent, "sam"),
-            (.comment, .requester, "ann"),
+            (.created, .requester, "ann"), (.reply, .agent, "sam"), (.note, .agent, "sam"),
+            (.reply, .requester, "ann"),
         ]
         let entries = zip(1..., messages).map { number, message in
-            CaseEntry.with {
+            Entry.with {
                 ($0.kind, $0.role, $0.author.id) = message
                 ($0.number, $0.text) = (UInt64(number), "Words")
             }
@@ -120,12 +120,12 @@ import Testing
     }
 
     @Test func bouncedReplyIsNoLongerShownAsDelivered() {
-        let reply = CaseEntry.with {
-            ($0.number, $0.kind, $0.role, $0.text) = (2, .comment, .agent, "Words")
+        let reply = Entry.with {
+            ($0.number, $0.kind, $0.role, $0.text) = (2, .reply, .agent, "Words")
             $0.to = ["ann@example.com"]
         }
         let reports = ["", "550 no such user"].map { failure in
-            CaseEntry.with {
+            Entry.with {
                 ($0.kind, $0.entry, $0.to, $0.text) = (.delivery, 2, ["ann@example.com"], failure)
             }
         }
@@ -135,7 +135,7 @@ import Testing
 
     @Test func consecutiveFieldChangesAreCollapsed() {
         let steps = (1...3).map { number in
-            CaseEntry.with {
+            Entry.with {
                 $0.number = UInt64(number)
                 $0.kind = .field
                 $0.field = "tag"

@@ -59,7 +59,7 @@ import WebPages
             CaseClientError(
                 code: .invalidArgument,
                 kind: "invalid",
-                field: "principal.addresses[0]",
+                field: "user.addresses[0]",
                 message: ""
             ),
             fields: ["addresses": "email"]

@@ -12,13 +12,13 @@ import Translations
         let error = CaseClientError(
             code: .invalidArgument,
             kind: kind.rawValue,
-            field: "principal.name",
-            message: "principal.name: is taken"
+            field: "user.name",
+            message: "user.name: is taken"
         )
         let texts = Language.all.map { $0.refusal(error) }
         #expect(Set(Language.all.map { $0.words(for: kind) }).count == Language.all.count)
         for text in texts {
-            #expect(!text.contains("principal") && !text.contains("is taken"))
+            #expect(!text.contains("user") && !text.contains("is taken"))
             #expect(text.hasSuffix("."))
         }
     }

@@ -61,7 +61,7 @@ import WebPages
 
     @Test func timesAndSharesOfNoCasesAreNotZero() {
         for metric in Metric.allCases {
-            #expect(metric.text(in: Statistics(), .english) == (metric.unit == .count ? "0" : "–"))
+            #expect(metric.text(in: Metrics(), .english) == (metric.unit == .count ? "0" : "–"))
         }
     }
 
@@ -82,7 +82,7 @@ import WebPages
 
     @Test func csvHasPlainNumbersAndNoFormulas() {
         let rows = ["=1+1", " @x", "a,\"b\"", "vip"].map { tag in
-            Statistics.with { ($0.tag, $0.resolved, $0.solvedAtOnce) = (tag, 3, 1) }
+            Metrics.with { ($0.tag, $0.resolved, $0.firstContactResolutions) = (tag, 3, 1) }
         }
         let text = ReportCSV.table(
             rows,
@@ -107,12 +107,12 @@ import WebPages
         var report = CaseReport()
         (report.firstDay, report.lastDay) = ("2026-10-20", "2026-10-28")
         report.interval = .week
-        report.series = ["2026-10-20", "2026-10-26"].map { day in Statistics.with { $0.day = day } }
+        report.series = ["2026-10-20", "2026-10-26"].map { day in Metrics.with { $0.day = day } }
         let weeks: [String] = scope.points(of: report).map { "\($0.report.days)" }
         #expect(weeks == ["2026-10-20...2026-10-25", "2026-10-26...2026-10-28"])
         report.interval = .hour
         report.series = [UInt32(1), 2, 2, 3].map { hour in
-            Statistics.with { ($0.day, $0.hour) = ("2026-10-25", hour) }
+            Metrics.with { ($0.day, $0.hour) = ("2026-10-25", hour) }
         }
         let hours = scope.points(of: report)
         #expect(hours.map(\.part.occurrence) == [0, 1, 2, 0])

@@ -11,13 +11,15 @@ import WebPages
 @Suite(.short) struct SettingsFormTests {
     private let support = Queue.with {
         ($0.name, $0.team, $0.displayName) = ("support", "support", "Support")
-        ($0.offerTime, $0.absentTime, $0.remindAfter, $0.silenceAfter) = ("1m", "30m", "3d", "7d")
-        ($0.hours, $0.signature) = ("mon-fri 8:00-12:00 13:00-17:00", "Support")
-        $0[.sla] = "urgent first_response 90s, resolution 2d"
+        ($0.acceptTimeout, $0.unassignAfter, $0.remindAfter, $0.noReplyTimeout) = (
+            "1m", "30m", "3d", "7d"
+        )
+        ($0.businessHours, $0.signature) = ("mon-fri 8:00-12:00 13:00-17:00", "Support")
+        $0[.slaTargets] = "urgent first_response 90s, resolution 2d"
         $0.holidays = ["none"]
     }
 
-    private let me = Principal.with { ($0.name, $0.role, $0.admin) = ("mia", .supervisor, true) }
+    private let me = User.with { ($0.name, $0.role, $0.admin) = ("mia", .supervisor, true) }
 
     private var request: SettingsRequest {
         SettingsRequest(
@@ -29,7 +31,7 @@ import WebPages
     private var settings: SettingTexts {
         var all = Dictionary(ClusterSettings().rendered.map { ($0.name, $0.value) }) { $1 }
         all["default-queue"] = "support"
-        (all["night"], all["desk-address"]) = ("every 5s", "https://a.example")
+        (all["night"], all["public-url"]) = ("every 5s", "https://a.example")
         return all
     }
 
@@ -103,7 +105,7 @@ import WebPages
 
     @Test func aColleaguesChangeSurvivesOrIsShownBeforeItIsReplaced() {
         var changed = support
-        (changed.signature, changed.offerTime) = ("Theirs", "45s")
+        (changed.signature, changed.acceptTimeout) = ("Theirs", "45s")
         let (shown, stored) = (queues.editor(of: support), queues.editor(of: changed))
         let other = submit(["name": "Help"], to: shown, stored: stored)
         changed.displayName = "Help"
@@ -113,7 +115,9 @@ import WebPages
         #expect(form.errors["signature"]?.contains("“Theirs”") == true)
         form = Form(.english, form.values)
         let again = stored.apply(&form)
-        #expect(again == support { ($0.signature, $0.offerTime) = ("Mine", "45s") } && form.isValid)
+        #expect(
+            again == support { ($0.signature, $0.acceptTimeout) = ("Mine", "45s") } && form.isValid
+        )
     }
 
     @Test func aPartialFormLeavesTheOtherFieldsAlone() {
@@ -136,7 +140,7 @@ import WebPages
     ])
     func theWeekGridWritesBusinessHours(changes: [String: String], hours: String) {
         let (entry, form) = submit(changes, to: self.hours.editor(of: support))
-        #expect(entry == support { $0.hours = hours } && form.isValid)
+        #expect(entry == support { $0.businessHours = hours } && form.isValid)
     }
 
     @Test func targetsAreShownInHoursAndKeepTheirNeighbours() {
@@ -147,7 +151,7 @@ import WebPages
             .entry
         #expect(
             entry
-                == support { $0[.sla] = "urgent first_response 90s, low next_response 8h" }
+                == support { $0[.slaTargets] = "urgent first_response 90s, low next_response 8h" }
         )
     }
 
@@ -171,7 +175,7 @@ import WebPages
         refuse(queues.editor(of: support), "name", " ")
         refuse(queues.editor(of: nil), "name", "SUPPORT")
         refuse(retention.editor, "erase-after", "7", at: "erase-after.sure")
-        refuse(email.editor, "mail-relay", "smtp", at: "mail-relay.host")
+        refuse(email.editor, "email-relay", "smtp", at: "email-relay.host")
         refuse(email.editor, "signature", "{agent} {agnet}")
     }
 
@@ -201,7 +205,7 @@ import WebPages
         let accents = String(repeating: "é, ", count: 100_000)
         let dates = (0..<1_900).map { ("holidays.\($0)", String(repeating: "1", count: 400)) }
         let time = ContinuousClock().measure {
-            let typed = ["addresses": accents, "skills": accents, "offer-time": accents]
+            let typed = ["addresses": accents, "skills": accents, "accept-timeout": accents]
             #expect(!submit(typed, to: queues.editor(of: support)).form.isValid)
             let week = hours.editor(of: support)
             #expect(!week.fields(submit(Dictionary(dates) { $1 }, to: week).form).text.isEmpty)

@@ -9,8 +9,8 @@ import Translations
 /// `CaseListTests` compares `CaseFilter.matches` with a real cluster.
 @Suite(.short) struct ViewTests {
     @Test(arguments: [
-        "mine", "waiting", "solved", "all-solved", "due", "help", "bin", "queue.support",
-        "view.Hot%20%2F%20now", "shared.A%2EB", "owner.eva", "find.ann%20berg",
+        "mine", "waiting", "solved", "all-resolved", "due", "help", "bin", "queue.support",
+        "view.Hot%20%2F%20now", "shared.A%2EB", "assignee.eva", "find.ann%20berg",
         "customer.mailto%3Aann", "all;tag=a%3Bb%3Dc;sort=oldest",
     ])
     func anAddressNamesItsView(address: String) {
@@ -22,12 +22,12 @@ import Translations
             ($0.status, $0.stage) = (.open, .toFollowUp)
             ($0.requester.name, $0.updatedAtMs) = ("Ann", 86_400_000)
             $0.lastMessage = .with {
-                ($0.from, $0.atMs) = ("eva", 1_000)
+                ($0.from, $0.createdAtMs) = ("eva", 1_000)
                 $0.text = "Done <i>. See our terms"
             }
         }
         func row() -> String {
-            CaseRow(record: record, t: .english, isOwners: true, now: Date()).html().text
+            CaseRow(record: record, t: .english, isAssignees: true, now: Date()).html().text
         }
         #expect(row().contains(">eva: Done &lt;i&gt;. See our terms</p>"))
         #expect(!row().contains("unread") && row().contains("replied {} ago"))
@@ -37,7 +37,7 @@ import Translations
         #expect(row().contains("Not delivered") && row().contains("unread"))
         record.isRejected = true
         #expect(row().contains("Solution rejected by Ann") && row().contains("unread"))
-        record.lastMessage?.customers = true
+        record.lastMessage?.fromCustomer = true
         #expect(row().contains(#"datetime="1970-01-01T00:00:01Z" data-past="waiting {}""#))
     }
 
@@ -49,7 +49,7 @@ import Translations
 
     @Test func aCountIsReadAgainOnlyIfItMayHaveChanged() {
         let taken = WatchEvent.with {
-            ($0.status, $0.owner, $0.queue) = (.open, "eva", "support")
+            ($0.status, $0.assignee, $0.queue) = (.open, "eva", "support")
             $0.before = .with { ($0.status, $0.queue) = (.new, "support") }
         }
         var answered = taken

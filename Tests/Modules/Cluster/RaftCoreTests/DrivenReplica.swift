@@ -9,7 +9,7 @@ struct DrivenReplica {
     /// The sent messages that the test has not consumed yet.
     var sent: [Message] = []
     var reads: [ReadState] = []
-    var toApply: [Entry] = []
+    var toApply: [LogEntry] = []
     /// The confirmations that the disk will return for the pending writes, oldest first.
     var receipts: [StorageReceipt] = []
 
@@ -122,7 +122,7 @@ struct DrivenReplica {
     }
 }
 
-extension Entry {
+extension LogEntry {
     /// A shorthand initializer for tests.
     init(_ term: UInt64, _ index: UInt64, _ payload: [UInt8] = []) {
         self.init(term: Term(term), index: LogIndex(index), payload: payload)

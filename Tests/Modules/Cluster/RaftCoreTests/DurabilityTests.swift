@@ -19,7 +19,7 @@ struct DurabilityTests {
 
     @Test func acknowledgementIsSentOnlyAfterSync() throws {
         var replica = try DrivenReplica()
-        replica.receive(.append, from: 2, term: 1) { $0.entries = [Entry(1, 1)] }
+        replica.receive(.append, from: 2, term: 1) { $0.entries = [LogEntry(1, 1)] }
         replica.take()
         #expect(replica.sent.isEmpty)
         replica.sync()
@@ -31,11 +31,11 @@ struct DurabilityTests {
     @Test func durableEntriesAreAcknowledgedImmediately() throws {
         var replica = try DrivenReplica()
         for _ in 0..<2 {
-            replica.receive(.append, from: 2, term: 1) { $0.entries = [Entry(1, 1)] }
+            replica.receive(.append, from: 2, term: 1) { $0.entries = [LogEntry(1, 1)] }
             replica.settle()
         }
         #expect(replica.takeSent(.appendResponse).count == 2)
-        replica.receive(.append, from: 2, term: 1) { $0.entries = [Entry(1, 1)] }
+        replica.receive(.append, from: 2, term: 1) { $0.entries = [LogEntry(1, 1)] }
         replica.take()
         #expect(replica.receipts.isEmpty)
         #expect(replica.takeSent(.appendResponse).count == 1)
@@ -89,9 +89,9 @@ struct DurabilityTests {
     /// completes, the newer entries must not count as durable.
     @Test func receiptOfAnOlderTermConfirmsNothing() throws {
         var replica = try DrivenReplica(voters: [1, 2, 3, 4, 5])
-        replica.receive(.append, from: 2, term: 1) { $0.entries = [Entry(1, 1, [1])] }
+        replica.receive(.append, from: 2, term: 1) { $0.entries = [LogEntry(1, 1, [1])] }
         replica.take()
-        replica.receive(.append, from: 3, term: 2) { $0.entries = [Entry(2, 1, [2])] }
+        replica.receive(.append, from: 3, term: 2) { $0.entries = [LogEntry(2, 1, [2])] }
         replica.take()
         #expect(replica.receipts.count == 2)
         replica.sync()
@@ -125,7 +125,7 @@ struct DurabilityTests {
             replica.receive(.append, from: 2, term: 1) {
                 $0.index = LogIndex(index - 1)
                 $0.logTerm = index == 1 ? .zero : Term(1)
-                $0.entries = [Entry(1, index)]
+                $0.entries = [LogEntry(1, index)]
             }
             replica.take()
         }

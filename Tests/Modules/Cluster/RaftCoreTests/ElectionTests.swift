@@ -105,7 +105,9 @@ struct ElectionTests {
     /// Raft paper, section 5.4.1: a candidate with an outdated log gets no vote.
     @Test func candidateWithAnOutdatedLogGetsNoVote() throws {
         var replica = try DrivenReplica()
-        replica.receive(.append, from: 2, term: 1) { $0.entries = [Entry(1, 1), Entry(1, 2)] }
+        replica.receive(.append, from: 2, term: 1) {
+            $0.entries = [LogEntry(1, 1), LogEntry(1, 2)]
+        }
         replica.settle()
         replica.sent = []
         replica.receive(.vote, from: 3, term: 2) {
@@ -158,7 +160,7 @@ struct ElectionTests {
         let change = ConfigurationChange(steps: [.init(.remove, NodeID(1))])
         replica.receive(.append, from: 2, term: 1) {
             $0.entries = [
-                Entry(
+                LogEntry(
                     term: Term(1),
                     index: LogIndex(1),
                     kind: .configurationChange,
@@ -203,7 +205,7 @@ struct ElectionTests {
     func voteResponseCarriesTheCommitIndex(kind: Message.Kind, isUpToDate: Bool) throws {
         var replica = try DrivenReplica()
         replica.receive(.append, from: 2, term: 3) {
-            $0.entries = [Entry(2, 1), Entry(3, 2)]
+            $0.entries = [LogEntry(2, 1), LogEntry(3, 2)]
             $0.commit = LogIndex(1)
         }
         replica.settle()
@@ -224,7 +226,9 @@ struct ElectionTests {
     @Test(arguments: [Message.Kind.voteResponse, .preVoteResponse], [UInt64(1), 4])
     func candidateAdoptsCommitIndexFromVoteResponses(kind: Message.Kind, term: UInt64) throws {
         var replica = try DrivenReplica { $0.preVote = kind == .preVoteResponse }
-        replica.receive(.append, from: 2, term: 3) { $0.entries = [Entry(2, 1), Entry(3, 2)] }
+        replica.receive(.append, from: 2, term: 3) {
+            $0.entries = [LogEntry(2, 1), LogEntry(3, 2)]
+        }
         replica.settle()
         replica.run(.campaign)
         for (index, logTerm, commit) in [(2, 4, 0), (9, 3, 0), (0, 0, 0), (1, 2, 1), (2, 3, 2)]
@@ -266,7 +270,7 @@ struct ElectionTests {
         )
         var replica = try DrivenReplica(storage: MemoryLog(configuration: joint))
         replica.receive(.append, from: 4, term: 1) {
-            var leave = Entry(.leaveJoint)
+            var leave = LogEntry(.leaveJoint)
             (leave.term, leave.index) = (Term(1), LogIndex(1))
             $0.entries = [leave]
         }

@@ -36,7 +36,7 @@ struct InteractionNode {
 
     var hasReady: Bool { core.hasEffects(form, mayWrite: true) }
 
-    private var form: EffectsForm { isAsynchronous ? .asynchronous : .inStep }
+    private var form: EffectsOrder { isAsynchronous ? .asynchronous : .inStep }
 
     var newestSnapshot: Snapshot { history[history.count - 1] }
 
@@ -112,14 +112,14 @@ struct InteractionNode {
         return (Self.describe(work), work.responses)
     }
 
-    private mutating func store(entries: [Entry], snapshot: Snapshot?) {
+    private mutating func store(entries: [LogEntry], snapshot: Snapshot?) {
         if let snapshot { core.storage.applySnapshot(snapshot) }
         core.storage.append(entries)
         core.storage.snapshot = newestSnapshot
     }
 
     /// Applies entries by appending each payload to the state.
-    private mutating func apply(_ entries: [Entry]) {
+    private mutating func apply(_ entries: [LogEntry]) {
         for entry in entries {
             var snapshot = newestSnapshot
             snapshot.id = SnapshotID(index: entry.index, term: entry.term)

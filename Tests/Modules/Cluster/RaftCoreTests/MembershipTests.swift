@@ -173,7 +173,7 @@ struct MembershipTests {
         let unreadable: [[UInt8]] = [[0xFF], ConfigurationChange.leaveJoint.encodedBytes]
         replica.receive(.append, from: 2, term: 1) {
             $0.entries = zip(UInt64(1)..., unreadable).map { index, payload in
-                Entry(
+                LogEntry(
                     term: Term(1),
                     index: LogIndex(index),
                     kind: .configurationChange,

@@ -31,7 +31,7 @@ struct ReadTests {
     /// persisted lazily and may lag after a restart.
     @Test func singleVoterServesNoReadsBeforeItsFirstCommit() throws {
         var storage = MemoryLog(configuration: Configuration(voters: [NodeID(1)]))
-        storage.append([Entry(1, 1), Entry(1, 2)])
+        storage.append([LogEntry(1, 1), LogEntry(1, 2)])
         var replica = try DrivenReplica(
             voters: [1],
             storage: storage,

@@ -10,7 +10,7 @@ struct ReplicationTests {
     /// because a majority stores it.
     @Test func olderTermIsNotCommittedByCounting() throws {
         var storage = MemoryLog(configuration: Configuration(voters: [1, 2, 3].map { NodeID($0) }))
-        storage.append([Entry(1, 1), Entry(2, 2)])
+        storage.append([LogEntry(1, 1), LogEntry(2, 2)])
         var replica = try DrivenReplica(storage: storage, hardState: HardState(term: Term(3)))
         replica.lead()
         replica.acknowledge(2, from: 2)
@@ -24,7 +24,7 @@ struct ReplicationTests {
     /// entries.
     @Test func appendBelowTheCompactedPrefixIsAnswered() throws {
         var storage = MemoryLog(configuration: Configuration(voters: [1, 2, 3].map { NodeID($0) }))
-        storage.append((1...5).map { Entry(1, $0) })
+        storage.append((1...5).map { LogEntry(1, $0) })
         storage.compact(through: LogIndex(4))
         var replica = try DrivenReplica(
             storage: storage,
@@ -34,7 +34,7 @@ struct ReplicationTests {
         replica.receive(.append, from: 2) {
             $0.index = LogIndex(1)
             $0.logTerm = Term(1)
-            $0.entries = [Entry(1, 2), Entry(1, 3)]
+            $0.entries = [LogEntry(1, 2), LogEntry(1, 3)]
         }
         replica.settle()
         #expect(replica.takeSent(.appendResponse).map(\.index) == [LogIndex(5)])
@@ -44,7 +44,7 @@ struct ReplicationTests {
     /// A delayed append does not truncate later entries unless it conflicts with them.
     @Test func delayedAppendDoesNotTruncateTheLog() throws {
         var replica = try DrivenReplica()
-        let entries = [Entry(1, 1), Entry(1, 2), Entry(1, 3)]
+        let entries = [LogEntry(1, 1), LogEntry(1, 2), LogEntry(1, 3)]
         replica.receive(.append, from: 2, term: 1) { $0.entries = entries }
         replica.receive(.append, from: 2, term: 1) { $0.entries = [entries[0]] }
         replica.settle()
@@ -54,14 +54,14 @@ struct ReplicationTests {
     @Test func appendConflictingWithCommittedEntriesIsRefused() throws {
         var replica = try DrivenReplica()
         replica.receive(.append, from: 2, term: 1) {
-            $0.entries = [Entry(1, 1), Entry(1, 2)]
+            $0.entries = [LogEntry(1, 1), LogEntry(1, 2)]
             $0.commit = LogIndex(2)
         }
         replica.settle()
         replica.receive(.append, from: 3, term: 2) {
             $0.index = LogIndex(1)
             $0.logTerm = Term(1)
-            $0.entries = [Entry(2, 2)]
+            $0.entries = [LogEntry(2, 2)]
         }
         replica.settle()
         #expect(replica.core.storage.term(at: LogIndex(2)) == Term(1))
@@ -84,7 +84,7 @@ struct ReplicationTests {
     @Test(arguments: [UInt64(9), 1])
     func heartbeatRevealsALostEntry(index: UInt64) throws {
         var replica = try DrivenReplica()
-        replica.receive(.append, from: 3, term: 1) { $0.entries = [Entry(1, 1)] }
+        replica.receive(.append, from: 3, term: 1) { $0.entries = [LogEntry(1, 1)] }
         replica.settle()
         let refusal = replica.core.step(heartbeat(term: 2, commit: index, logTerm: 2))
         #expect(refusal == .lostEntry(LogIndex(index)))
@@ -108,7 +108,7 @@ struct ReplicationTests {
 
     @Test func messagesAndWindowsAreBounded() throws {
         var replica = try DrivenReplica {
-            $0.messageBytesMax = 3 * (10 + Entry.overheadBytes)
+            $0.messageBytesMax = 3 * (10 + LogEntry.overheadBytes)
             $0.inflightMessagesMax = 100
             $0.inflightBytesMax = 200
         }
@@ -162,7 +162,7 @@ struct ReplicationTests {
         replica.settle()
         #expect(replica.run(.propose([[1]])) == nil)
         #expect(replica.takeSent(.proposal).map(\.to) == [NodeID(2)])
-        let answer = replica.receive(.proposal, from: 3, term: 0) { $0.entries = [Entry(0, 0)] }
+        let answer = replica.receive(.proposal, from: 3, term: 0) { $0.entries = [LogEntry(0, 0)] }
         #expect(answer == .notLeader(term: Term(1), hint: NodeID(2)))
         replica.settle()
         #expect(replica.sent.isEmpty)
@@ -173,7 +173,7 @@ struct ReplicationTests {
     @Test func snapshotConfigurationMustIncludeItsReceiver() throws {
         let voters = [1, 2, 3].map { NodeID($0) }
         var storage = MemoryLog(configuration: Configuration(voters: voters))
-        storage.append([Entry(1, 1), Entry(1, 2)])
+        storage.append([LogEntry(1, 1), LogEntry(1, 2)])
         storage.compact(through: LogIndex(2))
         storage.snapshot = Snapshot(
             id: SnapshotID(index: LogIndex(2), term: Term(1)),

@@ -55,7 +55,7 @@ struct SafetyTests {
     /// One seed replays a run exactly.
     @Test(arguments: [UInt64(3), 8])
     func seedReplays(seed: UInt64) throws {
-        func run() throws -> [Entry] {
+        func run() throws -> [LogEntry] {
             var group = try SimulatedGroup(nodes: 3, voters: 3, seed: seed)
             for _ in 0..<Self.movesPerSeed { try group.move() }
             return group.history

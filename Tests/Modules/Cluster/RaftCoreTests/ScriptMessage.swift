@@ -22,7 +22,7 @@ struct ScriptMessage {
     enum Content {
         case peer(Message)
         case appended(StorageWrite)
-        case applied([Entry])
+        case applied([LogEntry])
         case work
     }
 
@@ -35,7 +35,7 @@ struct ScriptMessage {
     var index = LogIndex.zero
     var commit = LogIndex.zero
     var vote = NodeID.none
-    var entries: [Entry] = []
+    var entries: [LogEntry] = []
     var snapshot: Snapshot?
     var reject = false
     var rejectHint = LogIndex.zero
@@ -106,7 +106,7 @@ struct ScriptMessage {
 
     /// Builds the message that asks the apply thread to apply `entries`. It carries the response
     /// that the thread sends back when done.
-    static func apply(_ entries: [Entry], node: NodeID) -> ScriptMessage {
+    static func apply(_ entries: [LogEntry], node: NodeID) -> ScriptMessage {
         var request = ScriptMessage(
             .work,
             "MsgStorageApply",

@@ -109,7 +109,7 @@ enum ScriptText {
             + "AutoLeave:\(configuration.autoLeave)"
     }
 
-    static func entry(_ entry: Entry) -> String {
+    static func entry(_ entry: LogEntry) -> String {
         let head = "\(entry.term)/\(entry.index) "
         switch entry.kind {
         case .normal:
@@ -121,7 +121,7 @@ enum ScriptText {
         }
     }
 
-    static func entries(_ entries: some Sequence<Entry>) -> String {
+    static func entries(_ entries: some Sequence<LogEntry>) -> String {
         entries.map { entry($0) + "\n" }.joined()
     }
 

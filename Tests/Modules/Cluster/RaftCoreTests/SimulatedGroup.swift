@@ -16,7 +16,7 @@ struct SimulatedGroup {
     private var cut: Set<[NodeID]> = []
 
     /// The entries applied by any replica, in index order. All replicas must agree on them.
-    private(set) var history: [Entry] = []
+    private(set) var history: [LogEntry] = []
     /// The leader of each term.
     private var leaders: [Term: NodeID] = [:]
     /// The pending reads, each with the lowest read index that would be correct.
@@ -274,7 +274,7 @@ struct SimulatedGroup {
     /// The quorum may belong to either of the last two configurations before the entry. The reason
     /// is that a configuration change takes effect only when the leader applies it, and the leader
     /// can be at most one committed change behind.
-    private mutating func judgeCommit(_ entry: Entry) {
+    private mutating func judgeCommit(_ entry: LogEntry) {
         let holders = replicas.filter { replica in
             replica.disk.log.term(at: entry.index) == entry.term
                 || replica.disk.log.base.index >= entry.index
@@ -291,7 +291,7 @@ struct SimulatedGroup {
     }
 
     /// Computes the configuration that results from the entries, independently of any replica.
-    private func configuration(after entries: ArraySlice<Entry>) -> Configuration {
+    private func configuration(after entries: ArraySlice<LogEntry>) -> Configuration {
         var configuration = Configuration(voters: initialVoters)
         for entry in entries {
             guard let change = ConfigurationChange(of: entry) else { continue }

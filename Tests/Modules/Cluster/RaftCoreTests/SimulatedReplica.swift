@@ -22,7 +22,7 @@ struct SimulatedReplica {
     private struct Write {
         var hardState: HardState?
         var snapshot: Snapshot?
-        var entries: [Entry]
+        var entries: [LogEntry]
         var needsReceipt: Bool
     }
 
@@ -33,7 +33,7 @@ struct SimulatedReplica {
     private(set) var checkpoint: State
     private var settings: RaftConfiguration
     private var writes: [Write] = []
-    private var applying: [Entry] = []
+    private var applying: [LogEntry] = []
     /// The invariant violations found so far.
     private(set) var faults: [String] = []
 
@@ -161,7 +161,7 @@ struct SimulatedReplica {
     // MARK: State machine
 
     /// Applies and returns the oldest pending entries.
-    mutating func apply(_ count: Int) -> [Entry] {
+    mutating func apply(_ count: Int) -> [LogEntry] {
         let batch = Array(applying.prefix(count))
         applying.removeFirst(batch.count)
         for entry in batch {

@@ -78,7 +78,7 @@ struct TotalityTests {
         for offset in 0..<count where message.index.rawValue < 1 << 40 {
             let entryTerm = Bool.random(using: &random) ? message.term : Term(number())
             message.entries.append(
-                Entry(
+                LogEntry(
                     term: entryTerm,
                     index: LogIndex(message.index.rawValue + 1 + offset),
                     kind: Bool.random(using: &random) ? .normal : .configurationChange,
@@ -99,7 +99,7 @@ struct TotalityTests {
     /// A replica refuses to start if its stored state is inconsistent.
     @Test func inconsistentStoredStateIsRefused() throws {
         var storage = MemoryLog(configuration: Configuration(voters: [NodeID(1)]))
-        storage.append([Entry(1, 1), Entry(1, 2), Entry(1, 3)])
+        storage.append([LogEntry(1, 1), LogEntry(1, 2), LogEntry(1, 3)])
         let lost = HardState(term: Term(1), commit: LogIndex(5))
         #expect(throws: RaftError.commitBeyondLog(commit: LogIndex(5), lastIndex: LogIndex(3))) {
             try DrivenReplica(storage: storage, hardState: lost)
@@ -120,14 +120,14 @@ struct TotalityTests {
     /// Tests `MemoryLog`, which serves as the log in tests and as the server's in-memory log tail.
     @Test func memoryLogTruncatesCompactsAndRestores() {
         var log = MemoryLog()
-        log.append([Entry(1, 1), Entry(1, 2), Entry(1, 3)])
-        log.append([Entry(2, 2)])
+        log.append([LogEntry(1, 1), LogEntry(1, 2), LogEntry(1, 3)])
+        log.append([LogEntry(2, 2)])
         #expect(log.last == SnapshotID(index: LogIndex(2), term: Term(2)))
         log.compact(through: LogIndex(1))
         #expect(log.firstIndex == LogIndex(2))
         #expect(log.term(at: LogIndex(1)) == Term(1), "the last one compacted is known")
         #expect(log.entries(from: LogIndex(1), through: LogIndex(2), bytesMax: .max) == nil)
-        log.append([Entry(1, 1), Entry(2, 2), Entry(2, 3)])
+        log.append([LogEntry(1, 1), LogEntry(2, 2), LogEntry(2, 3)])
         #expect(log.entries.map(\.index.rawValue) == [2, 3])
         let limited = log.entries(from: LogIndex(2), through: LogIndex(3), bytesMax: 1)
         #expect(limited?.count == 1, "one entry always goes")

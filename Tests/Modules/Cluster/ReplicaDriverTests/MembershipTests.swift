@@ -67,7 +67,7 @@ import Testing
                 from: NodeID(2),
                 to: NodeID(1),
                 term: Term(1),
-                entries: [Entry(term: Term(1), index: LogIndex(1))]
+                entries: [LogEntry(term: Term(1), index: LogIndex(1))]
             )
         )
         newcomer.settle()

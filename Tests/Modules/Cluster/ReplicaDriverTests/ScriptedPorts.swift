@@ -32,7 +32,7 @@ final class ScriptedPorts: ReplicaPorts, @unchecked Sendable {
     private(set) var durable = SnapshotID.zero
     private var durableTerm = Term.zero
     /// The entries that the store has applied, in order.
-    private(set) var store: [Entry] = []
+    private(set) var store: [LogEntry] = []
 
     func write(_ write: ReplicaWrite) { writes.append(write) }
 
@@ -187,7 +187,7 @@ struct DrivenDriver {
     func outcome(_ ticket: Int) -> [ScriptedPorts.Outcome] { ports.outcomes[ticket] ?? [] }
 }
 
-extension Entry {
+extension LogEntry {
     /// The decoded `configuration`, or nil if it is missing or invalid.
     var membership: Configuration? { configuration.flatMap { try? Configuration(decoding: $0) } }
 }

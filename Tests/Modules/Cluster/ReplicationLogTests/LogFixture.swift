@@ -40,8 +40,8 @@ enum LogFixture {
         return (try LogModel(log, recovered), recovered.report)
     }
 
-    static func entry(_ index: UInt64, term: UInt64 = 1, bytes: Int = 20) -> Entry {
-        Entry(
+    static func entry(_ index: UInt64, term: UInt64 = 1, bytes: Int = 20) -> LogEntry {
+        LogEntry(
             term: Term(term),
             index: LogIndex(index),
             payload: (0..<bytes).map { UInt8(truncatingIfNeeded: $0 &+ Int(index)) }

@@ -9,7 +9,7 @@ struct LogModel: Equatable {
         var snapshot: SnapshotID?
         var configuration: [UInt8]?
         var base = SnapshotID(index: .zero, term: .zero)
-        var entries: [Entry] = []
+        var entries: [LogEntry] = []
 
         var last: SnapshotID {
             entries.last.map { SnapshotID(index: $0.index, term: $0.term) } ?? base
@@ -153,7 +153,7 @@ struct LogWorkload {
         return .entries(
             id,
             (1...count).map { step in
-                Entry(
+                LogEntry(
                     term: term,
                     index: LogIndex(after.rawValue + step),
                     kind: Bool.random(using: &random) ? .normal : .configurationChange,

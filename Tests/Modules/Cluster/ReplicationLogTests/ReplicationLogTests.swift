@@ -33,7 +33,8 @@ import Testing
         #expect(try read(again, 1, 5) == (1...5).map { LogFixture.entry($0) })
     }
 
-    private func read(_ log: ReplicationLog, _ from: UInt64, _ through: UInt64) throws -> [Entry] {
+    private func read(_ log: ReplicationLog, _ from: UInt64, _ through: UInt64) throws -> [LogEntry]
+    {
         try log.entries(group, from: LogIndex(from), through: LogIndex(through), bytesMax: .max)
     }
 

@@ -60,7 +60,7 @@ import Testing
         let secret = Array("oligodendroglioma".utf8)
         func say() throws {
             let next = log.lastIndex(busy).next
-            let entry = Entry(term: Term(1), index: next, payload: secret)
+            let entry = LogEntry(term: Term(1), index: next, payload: secret)
             try log.append([.entries(busy, [entry]), .compact(busy, through: next)])
             _ = try log.sync()
         }

@@ -14,7 +14,7 @@ import Testing
     ) -> [DeliveredEntry] {
         range.map { index in
             DeliveredEntry(
-                entry: Entry(
+                entry: LogEntry(
                     term: Term(1),
                     index: LogIndex(index),
                     payload: [UInt8](repeating: 0, count: bytes)

@@ -7,8 +7,10 @@ import Testing
 
 private let zero = TimeSpan(milliseconds: 0)
 
-private func sound(_ median: Int64) -> ClockVerdict { .sound(median: .init(milliseconds: median)) }
-private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseconds: median)) }
+private func sound(_ median: Int64) -> ClockSkewResult {
+    .sound(median: .init(milliseconds: median))
+}
+private func off(_ median: Int64) -> ClockSkewResult { .off(median: .init(milliseconds: median)) }
 
 @Suite(.short) struct ClockWatchTests {
     private let noon = Timestamp(millisecondsSince1970: 1_772_366_400_000)
@@ -30,8 +32,8 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
         )
     }
 
-    private func judge(_ readings: [ClockReading]) -> ClockJudge {
-        var judge = ClockJudge()
+    private func judge(_ readings: [ClockReading]) -> ClockSkewCheck {
+        var judge = ClockSkewCheck()
         for reading in readings { judge.take(reading) }
         return judge
     }
@@ -41,7 +43,7 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
         voters count: Int = 3,
         at monotonic: Int64 = 100,
         gained: Int64 = 0
-    ) -> ClockVerdict {
+    ) -> ClockSkewResult {
         // Each reading was taken at `noon` on the local clock.
         let elapsed = readings.last.map { monotonic - $0.takenAt } ?? 0
         return judge(readings).verdict(
@@ -68,8 +70,8 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
             return judge.agreeing(with: median, wall: wall, monotonic: monotonic)
         }
         #expect(agreeing(at: 100) == [NodeID(2)])
-        #expect(agreeing(at: 100 + ClockJudge.ageMaxMilliseconds) == [NodeID(2)])
-        #expect(agreeing(at: 101 + ClockJudge.ageMaxMilliseconds).isEmpty, "long not looked at")
+        #expect(agreeing(at: 100 + ClockSkewCheck.ageMaxMilliseconds) == [NodeID(2)])
+        #expect(agreeing(at: 101 + ClockSkewCheck.ageMaxMilliseconds).isEmpty, "long not looked at")
     }
 
     @Test func oneWrongClockAmongTheOthersIsNotFollowed() {
@@ -79,7 +81,7 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
     }
 
     @Test func wrongLocalClockIsDetected() {
-        let bound = ClockJudge.boundMilliseconds
+        let bound = ClockSkewCheck.boundMilliseconds
         for ahead in [bound + 1, -bound - 1] {
             #expect(verdict([reading(2, ahead: ahead), reading(3, ahead: ahead)]) == off(ahead))
         }
@@ -100,7 +102,7 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
     /// Goal: if one node is down and the other two clocks disagree, a node cannot tell which clock
     /// is wrong. It must follow neither, and keep counting from the last time that it trusted.
     @Test func neitherOfTwoDisagreeingClocksIsFollowed() {
-        func watched(_ ahead: [Int64], of count: Int) -> ClockVerdict {
+        func watched(_ ahead: [Int64], of count: Int) -> ClockSkewResult {
             var course = Course()
             for _ in 0...2 { course.look(ahead) }
             return course.verdict(Array(voters.prefix(count)))
@@ -116,7 +118,7 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
     /// Simulates a node that periodically reads its peers' clocks.
     private struct Course {
         static let start = Timestamp(millisecondsSince1970: 1_772_366_400_000)
-        var judge = ClockJudge()
+        var judge = ClockSkewCheck()
         /// The interval between readings, in milliseconds.
         var pause: Int64 = 1_000
         var monotonic: Int64 = 100
@@ -145,7 +147,7 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
             }
         }
 
-        func verdict(_ voters: [NodeID]) -> ClockVerdict {
+        func verdict(_ voters: [NodeID]) -> ClockSkewResult {
             judge.verdict(own: NodeID(1), voters: voters, wall: wall, monotonic: monotonic)
         }
     }
@@ -154,7 +156,7 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
     /// Otherwise it could permanently adopt the time of a clock that was only briefly far ahead.
     @Test func timeIsNotGuessedUntilClocksAreStable() {
         let three = Array(voters.prefix(3))
-        let nothing = ClockVerdict.unsettled(clocks: [])
+        let nothing = ClockSkewResult.unsettled(clocks: [])
         var course = Course()
         course.look([600_000])
         #expect(course.verdict(three) == nothing, "seen once")
@@ -180,19 +182,19 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
         #expect(course.verdict(three) == sound(0))
     }
 
-    /// If the nodes' clocks disagree, `ClockJudge.guess` picks one. It avoids clocks that are
+    /// If the nodes' clocks disagree, `ClockSkewCheck.guess` picks one. It avoids clocks that are
     /// behind the log's latest timestamp, because they must be wrong.
     @Test func guessedTimeIsNotBeforeTheLogsTimestamp() {
         let clocks: [TimeSpan] = [.seconds(-1_700), .seconds(0), .seconds(600)]
         func guess(_ floor: TimeSpan) -> TimeSpan? {
-            ClockJudge.guess(among: clocks, wall: noon, floor: noon + floor)
+            ClockSkewCheck.guess(among: clocks, wall: noon, floor: noon + floor)
         }
         #expect(guess(.seconds(-1)) == .seconds(0))
         #expect(guess(.seconds(-2_000)) == .seconds(-1_700))
         #expect(guess(.seconds(1)) == .seconds(0), "as far as right clocks may differ")
         #expect(guess(TimeSpan(milliseconds: 1_001)) == .seconds(600))
         #expect(guess(.seconds(900)) == .seconds(600))
-        #expect(ClockJudge.guess(among: [], wall: noon, floor: noon) == nil)
+        #expect(ClockSkewCheck.guess(among: [], wall: noon, floor: noon) == nil)
     }
 
     /// A peer's clock that has stopped is detected, even if the readings are so frequent that each
@@ -216,13 +218,13 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
             patience += 1
             guard patience < 20 else { break }
         }
-        #expect(Int64(patience - 1) * course.pause == ClockJudge.jumpingMaxMilliseconds)
+        #expect(Int64(patience - 1) * course.pause == ClockSkewCheck.jumpingMaxMilliseconds)
         #expect(course.verdict(voters) == .unsettled(clocks: [zero, .seconds(5)]))
     }
 
     @Test func extremePeerTimesDoNotOverflow() {
         let three = Array(voters.prefix(3))
-        var judge = ClockJudge()
+        var judge = ClockSkewCheck()
         for (look, shown) in [Int64.max, .min, 0, .max, .min].enumerated() {
             let monotonic = Int64(look) * 1_000
             let wall = noon + TimeSpan(milliseconds: monotonic)
@@ -247,7 +249,7 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
 
     @Test func oldAndUncertainReadingsDoNotCount() {
         let readings = [reading(2, ahead: 9_000), reading(3, ahead: 9_000)]
-        let age = ClockJudge.ageMaxMilliseconds
+        let age = ClockSkewCheck.ageMaxMilliseconds
         #expect(verdict(readings, at: 100 + age) == .off(median: .seconds(9)))
         #expect(verdict(readings, at: 101 + age) == .unknown)
     }
@@ -260,8 +262,8 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
     }
 
     @Test func slowLinkIsNotMistakenForClockSkew() {
-        let slow = 2 * ClockJudge.uncertaintyMaxMilliseconds + 2
-        let bound = ClockJudge.boundMilliseconds
+        let slow = 2 * ClockSkewCheck.uncertaintyMaxMilliseconds + 2
+        let bound = ClockSkewCheck.boundMilliseconds
         let most = bound + slow / 2
         for ahead in [bound + 1, -most] {
             let readings = [2, 3].map { reading($0, ahead: ahead, at: slow, roundTrip: slow) }
@@ -272,12 +274,12 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
     }
 
     @Test func aBetterReadingOutlivesAnUncertainOne() {
-        let slow = 2 * ClockJudge.uncertaintyMaxMilliseconds + 2
+        let slow = 2 * ClockSkewCheck.uncertaintyMaxMilliseconds + 2
         let certain = [2, 3].map { reading($0, ahead: 7) }
         let uncertain = [2, 3].map { reading($0, ahead: 400, at: 1_000, roundTrip: slow) }
         var judge = judge(certain + uncertain)
         let voters = Array(voters.prefix(3))
-        func verdict(at monotonic: Int64) -> ClockVerdict {
+        func verdict(at monotonic: Int64) -> ClockSkewResult {
             let wall = noon + TimeSpan(milliseconds: monotonic - 100)
             return judge.verdict(
                 own: NodeID(1),
@@ -288,7 +290,7 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
         }
         #expect(verdict(at: 1_000) == sound(7))
         // Once the precise reading has expired, an imprecise reading is better than none.
-        let late = 101 + ClockJudge.ageMaxMilliseconds
+        let late = 101 + ClockSkewCheck.ageMaxMilliseconds
         for node in UInt64(2)...3 {
             judge.take(reading(node, ahead: 400, at: late, roundTrip: slow))
         }
@@ -358,20 +360,20 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
     /// A node compares clocks separately in each of its Raft groups. A verdict from a group in
     /// which most clocks agree wins over one from a group in which they do not.
     @Test func groupWithAgreeingClocksDecidesTheVerdict() {
-        let unsettled = ClockVerdict.unsettled(clocks: [zero])
-        let other = ClockVerdict.unsettled(clocks: [TimeSpan(milliseconds: 5)])
-        let off = ClockVerdict.off(median: .init(milliseconds: 9))
+        let unsettled = ClockSkewResult.unsettled(clocks: [zero])
+        let other = ClockSkewResult.unsettled(clocks: [TimeSpan(milliseconds: 5)])
+        let off = ClockSkewResult.off(median: .init(milliseconds: 9))
         #expect(
-            ClockVerdict.best(of: [
+            ClockSkewResult.best(of: [
                 .unknown, unsettled, off, sound(0),
             ]) == off
         )
-        #expect(ClockVerdict.best(of: [unsettled, sound(0)]) == sound(0))
-        #expect(ClockVerdict.best(of: [.unknown, unsettled, other]) == unsettled)
-        let nothing = ClockVerdict.unsettled(clocks: [])
-        #expect(ClockVerdict.best(of: [nothing, .unknown, other, unsettled]) == other)
-        #expect(ClockVerdict.best(of: [.unknown, nothing]) == nothing)
-        #expect(ClockVerdict.best(of: [.unknown]) == .unknown)
-        #expect(ClockVerdict.best(of: []) == .unknown)
+        #expect(ClockSkewResult.best(of: [unsettled, sound(0)]) == sound(0))
+        #expect(ClockSkewResult.best(of: [.unknown, unsettled, other]) == unsettled)
+        let nothing = ClockSkewResult.unsettled(clocks: [])
+        #expect(ClockSkewResult.best(of: [nothing, .unknown, other, unsettled]) == other)
+        #expect(ClockSkewResult.best(of: [.unknown, nothing]) == nothing)
+        #expect(ClockSkewResult.best(of: [.unknown]) == .unknown)
+        #expect(ClockSkewResult.best(of: []) == .unknown)
     }
 }

@@ -84,7 +84,7 @@ import Testing
         bytes: Int = 16,
         _ watch: Watch
     ) -> LogWriter.Job {
-        let entry = Entry(
+        let entry = LogEntry(
             term: Term(1),
             index: LogIndex(index),
             payload: Array(repeating: UInt8(truncatingIfNeeded: index), count: bytes)

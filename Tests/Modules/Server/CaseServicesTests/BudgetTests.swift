@@ -48,7 +48,7 @@ import Testing
 
     @Test func plusAddressesPayAsOneAndSoDoTheChatsOfANetworkAddress() {
         func payer(_ id: String, isVisitor: Bool = false) -> [String?] {
-            var actor = Actor(id: PrincipalID(id), role: .requester, origin: "x")
+            var actor = Actor(id: UserID(id), role: .requester, origin: "x")
             actor.isVisitor = isVisitor
             return [actor.payer.name, actor.payer.network]
         }

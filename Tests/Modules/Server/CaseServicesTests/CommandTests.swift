@@ -14,7 +14,7 @@ import Testing
 
     @Test func everyWireActionConvertsToTheModel() throws {
         let pairs: [(Action, CaseAction)] = [
-            (.comment(.with { $0.text = "t" }), .comment(CaseMessage(text: "t"))),
+            (.reply(.with { $0.text = "t" }), .reply(CaseMessage(text: "t"))),
             (.note(.with { $0.text = "t" }), .note("t")),
             (.assign(.with { $0.agent = "anna" }), .assign(TestDirectory.anna)),
             (
@@ -34,15 +34,15 @@ import Testing
             ),
             (.park(.with { $0.reason = "r" }), .park(reason: "r", until: nil)),
             (.requestInfo(.with { $0.text = "q" }), .requestInfo(question: "q")),
-            (.helped(.init()), .helped), (.takeBack(.init()), .takeBack),
+            (.dismissAlert(.init()), .dismissAlert), (.undoTransfer(.init()), .undoTransfer),
             (
-                .waitForExternal(.with { ($0.party, $0.reason) = ("p", "r") }),
-                .waitForExternal(party: "p", reason: "r")
+                .waitOnThirdParty(.with { ($0.party, $0.reason) = ("p", "r") }),
+                .waitOnThirdParty(party: "p", reason: "r")
             ),
             (.draft(.with { $0.text = "d" }), .draft("d")), (.resume(.init()), .resume),
             (
-                .proposeSolution(.with { ($0.note, $0.message) = ("n", "m") }),
-                .proposeSolution(note: "n", message: "m")
+                .resolve(.with { ($0.note, $0.message) = ("n", "m") }),
+                .resolve(note: "n", message: "m")
             ),
             (.acceptSolution(.with { $0.text = "Thanks" }), .acceptSolution(words: "Thanks")),
             (.rejectSolution(.with { $0.reason = "r" }), .rejectSolution(reason: "r")),
@@ -67,12 +67,12 @@ import Testing
             (.addTag(.with { $0.tag = "t" }), .addTag("t")),
             (.removeTag(.with { $0.tag = "t" }), .removeTag("t")),
             (
-                .link(.with { ($0.kind, $0.caseIDText) = (.relatedTo, "\(Fixture.caseID)") }),
+                .link(.with { ($0.kind, $0.idText) = (.relatedTo, "\(Fixture.caseID)") }),
                 .link(CaseLinkRecord(kind: .relatedTo, other: Fixture.caseID))
             ),
             (
-                .submitSurvey(Survey(rating: 5, text: "t")),
-                .submitSurvey(Survey(rating: 5, text: "t"))
+                .rate(SatisfactionRating(rating: 5, text: "t")),
+                .rate(SatisfactionRating(rating: 5, text: "t"))
             ),
         ]
         for (wire, expected) in pairs { #expect(try action(wire) == expected) }
@@ -83,14 +83,14 @@ import Testing
     @Test func anUpdateCarriesWhatIsSetAndNothingElse() throws {
         let wire = UpdateAction.with {
             $0.requesterName = ""
-            $0.requesterAddress = "a@example.com"
+            $0.requesterEmail = "a@example.com"
             $0.requesterPhone = "+46"
             $0.priority = .urgent
             $0.fields = [NamedValue("n", "")]
         }
         let expected = FieldUpdate(
             requesterName: "",
-            requesterAddress: "a@example.com",
+            requesterEmail: "a@example.com",
             requesterPhone: "+46",
             priority: .urgent,
             fields: [NamedValue("n", "")]
@@ -101,7 +101,7 @@ import Testing
     @Test func everyValidationErrorNamesItsField() {
         let pair = NamedValue("", "")
         let faults: [(Action?, String)] = [
-            (nil, "action"), (.comment(.init()), "comment.text"),
+            (nil, "action"), (.reply(.init()), "comment.text"),
             (.note(.init()), "note.text"),
             (.assign(.init()), "assign.agent"),
             (.assign(.with { $0.agent = "nobody" }), "assign.agent"),
@@ -115,21 +115,21 @@ import Testing
             ),
             (.escalate(.with { $0.reason = "r" }), "escalate.target"),
             (.requestInfo(.init()), "request_info.text"),
-            (.waitForExternal(.init()), "wait_for_external.party"),
+            (.waitOnThirdParty(.init()), "wait_on_third_party.party"),
             (.transferToQueue(.init()), "transfer_to_queue.queue"),
             (.transferToQueue(.with { $0.queue = "none" }), "transfer_to_queue.queue"),
             (.transferToAgent(.init()), "transfer_to_agent.agent"),
             (.reassign(.init()), "reassign.agent"),
-            (.update(.with { $0.requesterAddress = "ann at home" }), "update.requester_address"),
+            (.update(.with { $0.requesterEmail = "ann at home" }), "update.requester_email"),
             (.update(.with { $0.fields = [pair] }), "update.fields"),
             (.addTag(.init()), "add_tag.tag"),
             (.link(.init()), "link.kind"), (.link(.with { $0.kind = .relatedTo }), "link.case_id"),
             (
-                .link(.with { ($0.kind, $0.caseIDText) = (.relatedTo, "0000000000001") }),
+                .link(.with { ($0.kind, $0.idText) = (.relatedTo, "0000000000001") }),
                 "link.case_id"
             ),
-            (.submitSurvey(Survey(rating: 0)), "submit_survey.rating"),
-            (.submitSurvey(Survey(rating: 6)), "submit_survey.rating"),
+            (.rate(SatisfactionRating(rating: 0)), "rate.rating"),
+            (.rate(SatisfactionRating(rating: 6)), "rate.rating"),
         ]
         for (wire, expected) in faults {
             let invalid = #expect(throws: RequestError.self) { try action(wire) }
@@ -176,14 +176,14 @@ import Testing
     @Test func minimalRequestGetsTheDefaults() throws {
         let found = try new()
         #expect(found.title.isEmpty && found.channel == .api && found.priority == .normal)
-        #expect(found.queue == TestDirectory.fallback && !found.asOwner)
+        #expect(found.queue == TestDirectory.fallback && !found.assignToMe)
         #expect(found.firstMessage == CaseMessage(text: "hello"))
     }
 
     @Test func everythingIsCarriedOver() throws {
         let found = try new { request in
             request.title = "t"
-            request.channel = .call
+            request.channel = .phone
             request.channelInfo = [NamedValue("to", "")]
             request.queue = "billing"
             request.priority = .high
@@ -192,12 +192,12 @@ import Testing
             request.links = [
                 .with {
                     $0.kind = .followUpOf
-                    $0.caseIDText = Fixture.caseID.description
+                    $0.idText = Fixture.caseID.description
                 }
             ]
-            request.asOwner = true
+            request.assignToMe = true
         }
-        #expect(found.title == "t" && found.channel == .call && found.asOwner)
+        #expect(found.title == "t" && found.channel == .phone && found.assignToMe)
         #expect(found.channelInfo == [NamedValue("to", "")])
         #expect(found.queue == TestDirectory.billing && found.priority == .high)
         #expect(found.tags == ["a"] && found.fields == [NamedValue("n", "v")])
@@ -207,42 +207,42 @@ import Testing
     @Test func requesterCannotImpersonateAnother() throws {
         let found = try new(by: Fixture.requester) {
             $0.requester = Requester(
-                principal: PrincipalID("somebody"),
-                address: "known@example.com"
+                identity: UserID("somebody"),
+                email: "known@example.com"
             )
         }
-        #expect(found.requester.principal == Fixture.requester.id)
+        #expect(found.requester.identity == Fixture.requester.id)
     }
 
     @Test func staffNameTheRequester() throws {
-        func principal(_ change: (inout Requester) -> Void) throws -> String {
+        func user(_ change: (inout Requester) -> Void) throws -> String {
             var requester = Requester()
             change(&requester)
             let found = requester
-            return try new { $0.requester = found }.requester.principal.rawValue
+            return try new { $0.requester = found }.requester.identity.rawValue
         }
-        #expect(try principal { $0.principal = PrincipalID("rolf") } == "rolf")
-        #expect(try principal { $0.principal = PrincipalID("mailto:Known@Example.com") } == "rolf")
-        #expect(try principal { $0.principal = PrincipalID("visitor:7") } == "visitor:7")
-        let typo = Requester(principal: PrincipalID("rofl"))
-        #expect(field { $0.requester = typo } == "requester.principal")
-        #expect(try principal { $0.address = "known@example.com" } == "rolf")
-        #expect(try principal { $0.address = "x@example.com" } == "mailto:x@example.com")
-        #expect(try principal { $0.phone = "+46" } == "tel:+46")
-        #expect(try principal { $0.name = "Kim" } == "unverified:Kim")
+        #expect(try user { $0.identity = UserID("rolf") } == "rolf")
+        #expect(try user { $0.identity = UserID("mailto:Known@Example.com") } == "rolf")
+        #expect(try user { $0.identity = UserID("visitor:7") } == "visitor:7")
+        let typo = Requester(identity: UserID("rofl"))
+        #expect(field { $0.requester = typo } == "requester.user")
+        #expect(try user { $0.email = "known@example.com" } == "rolf")
+        #expect(try user { $0.email = "x@example.com" } == "mailto:x@example.com")
+        #expect(try user { $0.phone = "+46" } == "tel:+46")
+        #expect(try user { $0.name = "Kim" } == "unverified:Kim")
         #expect(field { $0.requester = Requester() } == "requester")
     }
 
     @Test func requesterCannotSetStaffOnlyFields() throws {
         let link = CaseLink.with {
             $0.kind = .relatedTo
-            $0.caseIDText = Fixture.caseID.description
+            $0.idText = Fixture.caseID.description
         }
         let value = NamedValue("n", "")
         let given: [(String, (inout CreateRequest) -> Void)] = [
             ("links", { $0.links = [link] }), ("queue", { $0.queue = "billing" }),
             ("priority", { $0.priority = .urgent }), ("tags", { $0.tags = ["vip"] }),
-            ("fields", { $0.fields = [value] }), ("channel", { $0.channel = .call }),
+            ("fields", { $0.fields = [value] }), ("channel", { $0.channel = .phone }),
             ("channel_info", { $0.channelInfo = [value] }),
         ]
         for (name, change) in given {
@@ -254,9 +254,9 @@ import Testing
         }
     }
 
-    @Test func aLongNameStillMakesAPrincipal() {
+    @Test func aLongNameStillMakesAUser() {
         for name in [Fixture.longName, String(repeating: "x", count: 320), "👩‍👩‍👧‍👦"] {
-            let found = PrincipalID.unverified(name).rawValue
+            let found = UserID.unverified(name).rawValue
             #expect(found.utf8.count <= CaseLimits.nameBytesMax)
             #expect(found.hasPrefix("unverified:") && found.count > "unverified:".count)
         }
@@ -265,7 +265,7 @@ import Testing
     @Test func everyValidationErrorNamesItsField() {
         #expect(field { $0.message = "" } == "message")
         #expect(field { $0.queue = "none" } == "queue")
-        #expect(field { $0.requester?.address = "ann at home" } == "requester.address")
+        #expect(field { $0.requester?.email = "ann at home" } == "requester.address")
         #expect(field { $0.tags = ["a", ""] } == "tags[1]")
         #expect(field { $0.fields = [NamedValue("", "v")] } == "fields")
         #expect(field { $0.links = [.init()] } == "links[0].kind")

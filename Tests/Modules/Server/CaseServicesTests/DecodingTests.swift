@@ -39,7 +39,7 @@ import Testing
         ("f20102 2809", "update.priority", "has a value that is unknown to this program"),
         ("f20102 2881", "update", "ends within a number"),
         ("8a0303 0a0161", "mark_sender.kind", "is required"),
-        ("920203 088502", "submit_survey.rating", "is out of range"),
+        ("920203 088502", "rate.rating", "is out of range"),
         ("820104 1202 1800", "escalate.target.supervisor", "must be true"),
         ("820102 1200", "escalate.target", "no field is set"),
         ("f20107 3200 3203 980601", "update.fields[1]", "field 99 is unknown to this program"),
@@ -48,7 +48,7 @@ import Testing
         ("f20104 2801 2802", "update.priority", "is given twice"),
         ("f20103 288102", "update.priority", "has a value that is unknown to this program"),
         ("5200 5a00", "note", "is given beside another member of its oneof"),
-        ("2201ff", "copy_to[0]", "is not UTF-8"),
+        ("2201ff", "cc[0]", "is not UTF-8"),
         ("1001", "case_id", "has the wrong wire type"),
     ])
     func faultsNameTheirField(hex: String, path: String, problem: String) {
@@ -70,7 +70,7 @@ import Testing
         let hex = "1863 220174 8a0104 1a022001 ba0305 0a0161 1063 ba0305 0a0162 1002 980601"
         let found: Case = try decode(hex, from: .response)
         #expect(found.statusIfKnown == nil && found.escalation == nil && found.title == "t")
-        #expect(found.senders == [Sender(address: "b", kind: .customer)])
+        #expect(found.senders == [Sender(email: "b", kind: .customer)])
     }
 
     /// Damaged requests never trap, and an accepted one is equal to its canonical form.

@@ -9,7 +9,7 @@ import Testing
 
     /// Every `CaseRefusal` maps to the code, kind and field listed in the protocol documentation.
     @Test func everyRefusalHasItsCodeAndKind() {
-        let id = PrincipalID("anna")
+        let id = UserID("anna")
         let table: [(CaseRefusal, Int, String, String)] = [
             (.notFound, Code.notFound, "not-found", "case_id"),
             (
@@ -20,7 +20,7 @@ import Testing
                 .wrongRole(action: .delete, role: .aiAgent), Code.permissionDenied, "wrong-role",
                 "delete"
             ),
-            (.notOwner(action: .close), Code.permissionDenied, "not-owner", "close"),
+            (.notAssignee(action: .close), Code.permissionDenied, "not-assignee", "close"),
             (.notByLink(action: .update), Code.permissionDenied, "not-by-link", "update"),
             (.notRequester, Code.permissionDenied, "not-requester", ""),
             (.wrongTeam(team: TeamID("t")), Code.permissionDenied, "wrong-team", ""),
@@ -39,12 +39,12 @@ import Testing
             ),
             (.notDue(dueAt: .zero), Code.failedPrecondition, "not-due", ""),
             (
-                .alreadyDone(action: .submitSurvey), Code.failedPrecondition, "already-done",
-                "submit_survey"
+                .alreadyDone(action: .rate), Code.failedPrecondition, "already-done",
+                "rate"
             ),
             (.keyReused, Code.alreadyExists, "key-reused", "idempotency_key"),
-            (.ownerAtWork(id), Code.failedPrecondition, "owner-at-work", ""),
-            (.noWay(action: .comment), Code.failedPrecondition, "no-way", "comment"),
+            (.assigneeActive(id), Code.failedPrecondition, "assignee-active", ""),
+            (.unreachable(action: .reply), Code.failedPrecondition, "unreachable", "comment"),
             (.draftsOnly(QueueID("q")), Code.permissionDenied, "drafts-only", ""),
         ]
         for (refusal, code, kind, field) in table {

@@ -14,7 +14,7 @@ private final class Feed {
     func grow(by count: Int) {
         let record = CaseRecord(
             id: CaseID(tick: 1, shard: ShardID(0), sequence: 0),
-            requester: Requester(principal: PrincipalID("ann")),
+            requester: Requester(identity: UserID("ann")),
             queue: QueueID("support"),
             team: TeamID("support"),
             at: .zero
@@ -27,8 +27,8 @@ private final class Feed {
                     at: .zero,
                     caseID: record.id,
                     version: 1,
-                    action: .comment,
-                    by: PrincipalID("eva"),
+                    action: .reply,
+                    by: UserID("eva"),
                     role: .agent,
                     firstEntry: 1,
                     entryCount: 1,

@@ -4,13 +4,13 @@ import Primitives
 
 /// A minimal directory with two queues, two teams and one agent.
 struct TestDirectory: DirectoryLookup {
-    func details(of requester: PrincipalID) -> (name: String, address: String) { ("", "") }
+    func details(of requester: UserID) -> (name: String, address: String) { ("", "") }
 
-    static let billing = QueueFacts(id: QueueID("billing"), team: TeamID("first"))
-    static let fallback = QueueFacts(id: QueueID("default"), team: TeamID("all"))
-    static let anna = AgentFacts(id: PrincipalID("anna"), role: .agent, teams: [TeamID("first")])
+    static let billing = QueueRef(id: QueueID("billing"), team: TeamID("first"))
+    static let fallback = QueueRef(id: QueueID("default"), team: TeamID("all"))
+    static let anna = AgentInfo(id: UserID("anna"), role: .agent, teams: [TeamID("first")])
 
-    func queueFacts(named name: String) -> QueueFacts? {
+    func queueRef(named name: String) -> QueueRef? {
         ["": Self.fallback, "billing": Self.billing][name]
     }
 
@@ -23,7 +23,7 @@ struct TestDirectory: DirectoryLookup {
         }
     }
 
-    func agentFacts(named name: String) -> AgentFacts? { name == "anna" ? Self.anna : nil }
+    func agentInfo(named name: String) -> AgentInfo? { name == "anna" ? Self.anna : nil }
 
     func hasRequester(named name: String) -> Bool { name == "rolf" }
 
@@ -31,16 +31,16 @@ struct TestDirectory: DirectoryLookup {
 
     var countryCode: String { "46" }
 
-    func requesterPrincipal(address: String, phone: String) -> PrincipalID? {
-        if address == "known@example.com" { return PrincipalID("rolf") }
-        if !address.isEmpty { return PrincipalID("mailto:\(address)") }
-        return phone.isEmpty ? nil : PrincipalID("tel:\(phone)")
+    func requesterUser(address: String, phone: String) -> UserID? {
+        if address == "known@example.com" { return UserID("rolf") }
+        if !address.isEmpty { return UserID("mailto:\(address)") }
+        return phone.isEmpty ? nil : UserID("tel:\(phone)")
     }
 }
 
 enum Fixture {
-    static let staff = Actor(id: PrincipalID("anna"), role: .agent)
-    static let requester = Actor(id: PrincipalID("rolf"), role: .requester)
+    static let staff = Actor(id: UserID("anna"), role: .agent)
+    static let requester = Actor(id: UserID("rolf"), role: .requester)
 
     static let caseID = CaseID(tick: 5, shard: ShardID(3), sequence: 1)
 

@@ -10,7 +10,7 @@ import Testing
     private func record(_ tick: UInt64, _ shard: UInt16, titleBytes: Int = 0) -> CaseRecord {
         var record = CaseRecord(
             id: CaseID(tick: tick, shard: ShardID(shard), sequence: 0),
-            requester: Requester(principal: PrincipalID("p")),
+            requester: Requester(identity: UserID("p")),
             queue: QueueID("q"),
             team: TeamID("t"),
             at: Timestamp(rawValue: Int64(tick))

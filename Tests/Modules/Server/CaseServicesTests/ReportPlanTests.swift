@@ -39,10 +39,10 @@ import Testing
         ] {
             let new = NewCase(
                 title: "Lamp",
-                requester: Requester(principal: PrincipalID("kim")),
+                requester: Requester(identity: UserID("kim")),
                 channel: .email,
                 firstMessage: CaseMessage(text: "It is dark."),
-                queue: QueueFacts(id: QueueID(queue), team: TeamID("default")),
+                queue: QueueRef(id: QueueID(queue), team: TeamID("default")),
                 tags: [queue]
             )
             try act(.create(new), on: nil, at: Self.utc(date, hour: 23))
@@ -53,15 +53,17 @@ import Testing
 
     private func apply(_ command: ShardCommand, at: Timestamp) throws {
         let payload = StampedShardCommand(at: at, command: command).encodedBytes
-        _ = try store.apply([Entry(term: Term(1), index: store.appliedIndex.next, payload: payload)]
+        _ = try store.apply([
+            LogEntry(term: Term(1), index: store.appliedIndex.next, payload: payload)
+        ]
         )
     }
 
     private func act(_ action: CaseAction, on id: CaseID?, at: Timestamp) throws {
-        let sam = Actor(id: PrincipalID("sam"), role: .supervisor)
+        let sam = Actor(id: UserID("sam"), role: .supervisor)
         let salt = [UInt8](repeating: 7, count: CaseLimits.saltBytes)
         let scope = IdempotencyScope(
-            principal: sam.id,
+            user: sam.id,
             method: "/m",
             key: "\(at)",
             requestHash: .zero
@@ -82,7 +84,7 @@ import Testing
         change(&request)
         let plan = try ReportPlan(request, zone: zone, now: now)
         let bytes = try store.read { shard throws(StoreError) in
-            Result { try ForeignQuery(plan.query.question).read(shard) }
+            Result { try ForwardedQuery(plan.query.question).read(shard) }
         }.get()
         return try plan.report(from: [ReadReport.answer(in: bytes)])
     }
@@ -104,16 +106,16 @@ import Testing
     }
 
     @Test func aPastBacklogIncludesAQueueThatIsEmptyNow() throws {
-        for by in [StatisticsDimension.queue, .tag] {
-            let march = try report("2026-03-27", "2026-03-31") { $0.by = by }
-            #expect(march.series.map(\.waiting) == [0, 1, 1, 2, 2])
+        for by in [Dimension.queue, .tag] {
+            let march = try report("2026-03-27", "2026-03-31") { $0.groupBy = by }
+            #expect(march.series.map(\.unassigned) == [0, 1, 1, 2, 2])
             #expect(march.groups.map { $0.queue + $0.tag } == ["billing", "mail"])
-            #expect(march.groups.map(\.waiting) == [1, 1] && march.now.waiting == 2)
+            #expect(march.groups.map(\.unassigned) == [1, 1] && march.now.unassigned == 2)
         }
         let billing = try report("2026-04-14", "2026-04-15") {
             ($0.queue, $0.interval) = ("billing", .day)
         }
-        #expect(billing.series.map(\.waiting) == [1, 0] && billing.total.closed == 1)
+        #expect(billing.series.map(\.unassigned) == [1, 0] && billing.total.closed == 1)
     }
 
     @Test func aSeriesIsBrokenDownBySeveralDimensions() throws {
@@ -122,7 +124,7 @@ import Testing
         }.groups
         #expect(rows.allSatisfy { $0.channel == .email })
         #expect(
-            rows.map { "\($0.day) \($0.queue) \($0.created) \($0.waiting)" } == [
+            rows.map { "\($0.day) \($0.queue) \($0.created) \($0.unassigned)" } == [
                 "2026-03-10 billing 1 1", "2026-03-10 mail 1 1",
                 "2026-04-01 billing 0 0", "2026-04-01 mail 1 2",
             ]
@@ -141,13 +143,13 @@ import Testing
         request.count = count
         request.pageSize = 1
         change(&request)
-        let sam = Actor(id: PrincipalID("sam"), role: .supervisor)
+        let sam = Actor(id: UserID("sam"), role: .supervisor)
         var lines: [String] = []
         while true {
             let plan = try CountedPlan(request, zone: zone, now: now, shardCount: 1)
             let question = ReadCounted(caller: sam, query: plan.query).question
             let bytes = try store.read { shard throws(StoreError) in
-                Result { try ForeignQuery(question).read(shard) }
+                Result { try ForwardedQuery(question).read(shard) }
             }.get()
             let page = plan.page(from: [try ReadCounted.answer(in: bytes)])
             lines += page.cases.map { "\($0.localTime) \($0.queue)" }
@@ -197,8 +199,8 @@ import Testing
             ("first_day", .with { $0.firstDay = "2026-04-21" }),
             ("last_day", .with { $0.lastDay = "9999-99-99" }), ("days", .with { $0.days = .max }),
             ("interval", .with { ($0.days, $0.interval) = (32, .hour) }),
-            ("tag", .with { ($0.tag, $0.by) = ("lamp", .tag) }),
-            ("series_by", .with { ($0.by, $0.seriesBy) = (.queue, [.agent]) }),
+            ("tag", .with { ($0.tag, $0.groupBy) = ("lamp", .tag) }),
+            ("series_by", .with { ($0.groupBy, $0.seriesBy) = (.queue, [.agent]) }),
         ]
         for (field, request) in requests {
             let error = #expect(throws: WireError.self) {

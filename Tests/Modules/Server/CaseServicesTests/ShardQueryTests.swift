@@ -17,9 +17,9 @@ import Testing
 /// result serialized.
 @Suite(.short) struct ShardQueryTests {
     private static let now = Timestamp(rawValue: 1_772_366_400_000)
-    private static let kim = Actor(id: PrincipalID("kim"), role: .requester)
+    private static let kim = Actor(id: UserID("kim"), role: .requester)
     private static let key = IdempotencyScope(
-        principal: PrincipalID("channel:chat"),
+        user: UserID("channel:chat"),
         method: "/m",
         key: "chat:1",
         requestHash: SHA256Digest(hashing: [1])
@@ -32,27 +32,27 @@ import Testing
         let chat = Interaction(channel: .chat, externalKey: "chat:1", raw: [1, 2, 3])
         let new = NewCase(
             title: title,
-            requester: Requester(principal: Self.kim.id),
+            requester: Requester(identity: Self.kim.id),
             channel: .chat,
             firstMessage: CaseMessage(text: "It is dark.\nStill.", interaction: chat),
-            queue: QueueFacts(id: QueueID("default"), team: TeamID("default"))
+            queue: QueueRef(id: QueueID("default"), team: TeamID("default"))
         )
         let command = CaseCommand(
-            actor: Actor(id: Self.key.principal, role: .intake),
+            actor: Actor(id: Self.key.user, role: .intake),
             target: nil,
             action: .create(new),
             salt: [UInt8](repeating: 7, count: CaseLimits.saltBytes)
         )
         let stamped = StampedShardCommand(at: Self.now, command: .onCase(command, Self.key))
         _ = try store.apply([
-            Entry(term: Term(1), index: LogIndex(1), payload: stamped.encodedBytes)
+            LogEntry(term: Term(1), index: LogIndex(1), payload: stamped.encodedBytes)
         ])
         return ShardMachine(store: store) { Issue.record($0) }
     }
 
     private func travels<Query: ShardQuery>(_ query: Query, _ shard: ShardReader) throws
     where Query.Answer: Equatable {
-        let far = try ForeignQuery(query.question).read(shard)
+        let far = try ForwardedQuery(query.question).read(shard)
         let answer = try Query.answer(in: far)
         #expect(try answer == query.read(shard), "\(Query.self)")
     }
@@ -78,15 +78,15 @@ import Testing
             Result {
                 try travels(GetCase(caller: Self.kim, id: id, request: GetRequest()), shard)
                 try travels(GetHistory(caller: Self.kim, id: id, request: .init()), shard)
-                let staff = Actor(id: PrincipalID("sam"), role: .supervisor)
+                let staff = Actor(id: UserID("sam"), role: .supervisor)
                 try travels(VerifyCase(caller: staff, id: id, request: .init()), shard)
-                let raw = GetRawRequest.with { $0.entry = 1 }
-                try travels(GetRawMessage(caller: Self.kim, id: id, request: raw), shard)
+                let raw = GetOriginalEmailRequest.with { $0.entry = 1 }
+                try travels(GetOriginalEmail(caller: Self.kim, id: id, request: raw), shard)
                 try travels(ListCases(list), shard)
                 #expect(try ListCases(list).read(shard).records.count == 1)
                 try travels(ReadRecord(id), shard)
                 try travels(ReadKey(Self.key), shard)
-                try travels(ReadClaim(key: "chat:1", channel: Self.key.principal), shard)
+                try travels(ReadClaim(key: "chat:1", channel: Self.key.user), shard)
                 try travels(ReadContactLines(id: id, key: "chat:1"), shard)
                 try travels(ReadFeed(after: 0), shard)
                 try travels(ReadFeedBounds(), shard)
@@ -99,13 +99,13 @@ import Testing
         let temporary = try TemporaryDirectory()
         let machine = try machine(temporary.path)
         let id = try id(in: machine)
-        let sam = Actor(id: PrincipalID("sam"), role: .supervisor)
+        let sam = Actor(id: UserID("sam"), role: .supervisor)
         func hits(_ text: String, for caller: Actor) -> ReadHits {
             ReadHits(
                 caller: caller,
                 ids: [id],
                 terms: SearchTerm.terms(in: text),
-                words: CaseWords(text)
+                words: SubstringFilter(text)
             )
         }
         _ = try machine.read { shard throws(StoreError) in
@@ -118,7 +118,7 @@ import Testing
                 let cut = try twice.read(shard, costMax: 1)
                 #expect(cut.hits.count == 1 && cut.unread == id)
                 #expect(try hits("lamp gone", for: sam).read(shard).hits.isEmpty)
-                let outsider = Actor(id: PrincipalID("eva"), role: .agent)
+                let outsider = Actor(id: UserID("eva"), role: .agent)
                 #expect(try hits("lamp dark", for: outsider).read(shard).hits.isEmpty)
                 try travels(hits("lamp dark", for: sam), shard)
                 let query = TextQuery(filter: CaseQuery(scope: sam))
@@ -126,7 +126,7 @@ import Testing
                 for textsMax in [0, 1] {
                     let parts = SearchParts(
                         query: query,
-                        words: CaseWords("amp"),
+                        words: SubstringFilter("amp"),
                         textsMax: textsMax
                     )
                     #expect(try parts.read(shard).isLimited == (textsMax == 0))
@@ -139,10 +139,10 @@ import Testing
     @Test func refusalRoundTripsOverTheWire() throws {
         let temporary = try TemporaryDirectory()
         let machine = try machine(temporary.path)
-        let stranger = Actor(id: PrincipalID("eve"), role: .requester)
+        let stranger = Actor(id: UserID("eve"), role: .requester)
         let query = GetCase(caller: stranger, id: try id(in: machine), request: GetRequest())
         let bytes = try machine.read { shard throws(StoreError) in
-            Result { try ForeignQuery(query.question).read(shard) }
+            Result { try ForwardedQuery(query.question).read(shard) }
         }.get()
         let error = #expect(throws: WireError.self) { try GetCase.answer(in: bytes) }
         #expect(error?.code == WireError.Code.notFound && error?.detail.kind == "not-found")
@@ -150,9 +150,11 @@ import Testing
     }
 
     @Test func malformedQueryIsRefused() {
-        #expect(throws: ProtoDecodingError.self) { _ = try ForeignQuery([]) }
-        #expect(throws: ProtoDecodingError.self) { _ = try ForeignQuery([4] + Array("Nope".utf8)) }
+        #expect(throws: ProtoDecodingError.self) { _ = try ForwardedQuery([]) }
+        #expect(throws: ProtoDecodingError.self) {
+            _ = try ForwardedQuery([4] + Array("Nope".utf8))
+        }
         let long = ReadFeed(after: 1).question + [0]
-        #expect(throws: ProtoDecodingError.self) { _ = try ForeignQuery(long) }
+        #expect(throws: ProtoDecodingError.self) { _ = try ForwardedQuery(long) }
     }
 }

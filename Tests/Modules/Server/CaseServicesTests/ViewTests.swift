@@ -13,7 +13,7 @@ import Testing
         let mark = Self.mark
         var record = CaseRecord(
             id: Fixture.caseID,
-            requester: Requester(principal: Fixture.requester.id, name: "Rolf"),
+            requester: Requester(identity: Fixture.requester.id, name: "Rolf"),
             queue: QueueID("billing"),
             team: TeamID("first"),
             at: Timestamp(rawValue: 1_000)
@@ -26,14 +26,14 @@ import Testing
             CaseLinkRecord(kind: .followUpOf, other: Fixture.caseID),
         ]
         record.escalation = Escalation(
-            by: PrincipalID(mark),
+            author: UserID(mark),
             reason: mark,
             target: .queue(QueueID(mark))
         )
         record.parkedReason = mark
         record.pendingReason = .external(party: mark, reason: mark)
-        record.dueAt = Timestamp(rawValue: 77)
-        record.owner = PrincipalID("anna")
+        record.nextTimerAt = Timestamp(rawValue: 77)
+        record.assignee = UserID("anna")
         return record
     }
 
@@ -42,33 +42,35 @@ import Testing
         let shown = Case(marked(status), forStaff: false)
         #expect(!(String(describing: shown)).contains(Self.mark))
         #expect(shown.tags.isEmpty && shown.fields.isEmpty)
-        #expect(shown.links.map(\.caseIDText) == [Fixture.caseID.description])
-        #expect(shown.escalation == nil && shown.externalWait == nil && shown.parkedReason.isEmpty)
-        #expect(shown.dueAtMs == (status == .resolved ? 77 : 0))
-        #expect(shown.owner == "anna" && shown.status == status)
+        #expect(shown.links.map(\.idText) == [Fixture.caseID.description])
+        #expect(
+            shown.escalation == nil && shown.thirdPartyWait == nil && shown.parkedReason.isEmpty
+        )
+        #expect(shown.nextTimerAtMs == (status == .resolved ? 77 : 0))
+        #expect(shown.assignee == "anna" && shown.status == status)
     }
 
     @Test func staffViewIncludesAllFields() {
         let mark = Self.mark
         let shown = Case(marked(), forStaff: true)
         #expect(shown.tags == [mark] && shown.fields.map(\.value) == [mark])
-        #expect(shown.links.count == 2 && shown.dueAtMs == 77)
+        #expect(shown.links.count == 2 && shown.nextTimerAtMs == 77)
         #expect(
-            shown.escalation?.by.rawValue == mark
+            shown.escalation?.author.rawValue == mark
                 && shown.escalation?.target == .queue(QueueID(mark))
         )
         #expect(shown.parkedReason == mark)
-        #expect(shown.externalWait?.party == mark && shown.externalWait?.reason == mark)
+        #expect(shown.thirdPartyWait?.party == mark && shown.thirdPartyWait?.reason == mark)
     }
 
-    private func entry(_ event: CaseEvent) -> CaseEntry {
-        CaseEntry(
+    private func entry(_ event: CaseEvent) -> Entry {
+        Entry(
             event,
             EntryContext(
                 number: 3,
                 version: 2,
                 at: Timestamp(rawValue: 50),
-                actor: PrincipalID("anna"),
+                actor: UserID("anna"),
                 role: .agent,
                 isStaffOnly: event.redactedForRequester() == nil,
                 hasRaw: true
@@ -78,19 +80,19 @@ import Testing
 
     @Test func anEntryCarriesItsContext() {
         let found = entry(.noteAdded(text: "n", interaction: nil))
-        #expect(found.number == 3 && found.version == 2 && found.atMs == 50)
+        #expect(found.number == 3 && found.version == 2 && found.createdAtMs == 50)
         #expect(found.author.id == "anna" && found.role == .agent)
-        #expect(found.staffOnly && found.hasRaw)
+        #expect(found.internal && found.hasOriginalEmail)
     }
 
     @Test func everyEventBecomesAnEntry() {
-        let anna = PrincipalID("anna")
-        let facts = QueueFacts(id: QueueID("b"), team: TeamID("t"))
+        let anna = UserID("anna")
+        let facts = QueueRef(id: QueueID("b"), team: TeamID("t"))
         let message = CaseMessage(text: "m")
         let interaction = Interaction(channel: .chat, externalKey: "k")
         let new = NewCase(
             title: "t",
-            requester: Requester(principal: anna),
+            requester: Requester(identity: anna),
             channel: .api,
             firstMessage: message,
             queue: facts
@@ -99,10 +101,10 @@ import Testing
         let table: [(CaseEvent, EntryKind, text: String, field: String, from: String, to: String)] =
             [
                 (.created(new), .created, "m", "", "", ""),
-                (.commentAdded(message, byThirdParty: false), .comment, "m", "", "", ""),
+                (.commentAdded(message, byThirdParty: false), .reply, "m", "", "", ""),
                 (
                     .commentAdded(CaseMessage(text: "m", from: "x@y"), byThirdParty: true),
-                    .comment, "m", "", "", ""
+                    .reply, "m", "", "", ""
                 ),
                 (.noteAdded(text: "n", interaction: nil), .note, "n", "", "", ""),
                 (.interactionAttached(interaction, text: "i"), .interaction, "i", "", "", ""),
@@ -112,7 +114,8 @@ import Testing
                     "r", "status", "new", "open"
                 ),
                 (
-                    .ownerChanged(from: nil, to: anna, role: .agent), .assignment, "", "owner",
+                    .assigneeChanged(from: nil, to: anna, role: .agent), .assignment, "",
+                    "assignee",
                     "", "anna"
                 ),
                 (
@@ -120,7 +123,7 @@ import Testing
                     "b"
                 ),
                 (
-                    .escalated(Escalation(by: anna, reason: "r", target: .team(TeamID("t")))),
+                    .escalated(Escalation(author: anna, reason: "r", target: .team(TeamID("t")))),
                     .status, "r", "escalation", "", "team:t"
                 ),
                 (
@@ -154,7 +157,7 @@ import Testing
                     "related-to", "", Self.other.description
                 ),
                 (
-                    .surveySubmitted(Survey(rating: 4, text: "s")), .survey, "s", "rating", "",
+                    .rated(SatisfactionRating(rating: 4, text: "s")), .rating, "s", "rating", "",
                     "4"
                 ),
                 (.erased(reason: "r"), .erased, "r", "", "", ""),
@@ -171,8 +174,8 @@ import Testing
     @Test func aContactIsShownWithItsEntry() {
         let attachment = Attachment(
             fileName: "a.png",
-            mediaType: "image/png",
-            byteCount: 7,
+            contentType: "image/png",
+            size: 7,
             sha256: SHA256Digest(hashing: [1])
         )
         let interaction = Interaction(
@@ -190,7 +193,7 @@ import Testing
         #expect(found.channel == .email && found.messageID == "id@host")
         #expect(found.attachments.map(\.fileName) == ["a.png"])
         #expect(found.attachments[0].sha256 == attachment.sha256)
-        #expect(found.attachments[0].byteCount == 7)
+        #expect(found.attachments[0].size == 7)
     }
 
     @Test func aReceiptCarriesTheKeyThatWasUsed() {
@@ -198,12 +201,12 @@ import Testing
             id: Fixture.caseID,
             version: 4,
             status: .open,
-            owner: PrincipalID("anna"),
-            at: Timestamp(rawValue: 9)
+            assignee: UserID("anna"),
+            createdAt: Timestamp(rawValue: 9)
         )
         let found = Receipt(receipt, key: "k")
-        #expect(found.caseIDText == Fixture.caseID.description && found.version == 4)
-        #expect(found.status == .open && found.owner == "anna" && found.atMs == 9)
+        #expect(found.idText == Fixture.caseID.description && found.version == 4)
+        #expect(found.status == .open && found.assignee == "anna" && found.createdAtMs == 9)
         #expect(found.idempotencyKey == "k")
     }
 }

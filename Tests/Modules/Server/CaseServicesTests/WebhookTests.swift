@@ -32,7 +32,7 @@ import Testing
         var steps = schedule.begin(saved: saved, now: now)
         let other = steps.removeLast()
         for (attempt, seconds) in zip(UInt32(1)..., [1, 2, 4, 8, 16, 32, 60, 60]) {
-            let failure = WebhookDelivery(eventID: "evt_1_0_7", attempt: attempt, problem: "no")
+            let failure = WebhookDelivery(eventID: "evt_1_0_7", attempt: attempt, error: "no")
             schedule.end(
                 try #require(steps.first),
                 .read(position: 7, hasMore: true, delivery: failure),
@@ -52,7 +52,7 @@ import Testing
     }
 
     private func refused(at position: UInt64) -> WebhookDelivery {
-        WebhookDelivery(eventID: "evt_1_0_\(position)", attempt: 3, status: 422, problem: "no")
+        WebhookDelivery(eventID: "evt_1_0_\(position)", attempt: 3, status: 422, error: "no")
     }
 
     /// Ends the schedule's one step with a third refusal of the next event, and a probe.

@@ -13,7 +13,7 @@ import Testing
     private static let cards = ["4111 1111 1111 1111", "4000 0000 0006 1111"]
 
     private func parse(_ mail: String) throws -> (contact: IncomingContact, kept: [UInt8]) {
-        var centre = MailCentre()
+        var centre = MailSetup()
         centre.masksCardNumbers = true
         let bytes = Array(
             (mail.hasPrefix("From:") ? mail : "From: ann@example.net\r\n\(mail)").utf8
@@ -111,7 +111,7 @@ import Testing
         let grewLinearly = isLinear(bytes: 3_000) {
             Array((head + String(repeating: unit, count: $0 / unit.utf8.count)).utf8)
         } _: {
-            _ = MailCards.masked($0)
+            _ = MailCardMasker.masked($0)
         }
         #expect(grewLinearly)
     }

@@ -21,7 +21,7 @@ import Testing
     /// GMime rescans malformed fields. Only the budget limits those, as the next test shows.
     @Test(arguments: HostileMails.kinds.filter { !$0.contains("commas") })
     func mailCostGrowsWithItsSize(kind: String) {
-        var centre = MailCentre()
+        var centre = MailSetup()
         centre.masksCardNumbers = true
         expectLinear {
             HostileMails.mail(kind, bytes: $0)
@@ -47,9 +47,11 @@ import Testing
     @Test(arguments: HostileMails.kinds.filter { $0.hasPrefix("cards:") })
     func maskingKeepsTheSizeAndObeysTheBudget(kind: String) {
         let mail = HostileMails.mail(kind, bytes: 3_000)
-        let masked = WorkBudget.limiting(to: 1_000 * mail.count) { MailCards.masked(mail) }
+        let masked = WorkBudget.limiting(to: 1_000 * mail.count) { MailCardMasker.masked(mail) }
         #expect(masked.isComplete && masked.mail.count == mail.count)
-        #expect(!WorkBudget.limiting(to: 20 * mail.count) { MailCards.masked(mail) }.isComplete)
+        #expect(
+            !WorkBudget.limiting(to: 20 * mail.count) { MailCardMasker.masked(mail) }.isComplete
+        )
     }
 
     @Test func imapCostGrowsWithItsSize() {

@@ -4,7 +4,7 @@ import Testing
 
 @Suite(.short) struct ForwardedSenderTests {
     private func sender(_ text: String, subject: String = "Fwd: No light") -> [String]? {
-        ForwardedSender(subject: subject, text: text, centre: MailCentre(domains: ["example.com"]))
+        ForwardedSender(subject: subject, text: text, centre: MailSetup(domains: ["example.com"]))
             .map { [$0.name, $0.address, $0.subject] }
     }
 

@@ -88,7 +88,7 @@ import Testing
             """
         let (contact, kept) = try MailParser.parse(
             Array(mail.utf8),
-            centre: MailCentre(),
+            centre: MailSetup(),
             keptBytesMax: .max
         )
         #expect(contact.title == "Open https://desk.example/case#[removed] now")

@@ -249,7 +249,7 @@ import Testing
         name: String
     ) throws {
         let fields = "Reply-To: \(replyTo)" + (more.isEmpty ? "" : "\n\(more)")
-        let centre = MailCentre(
+        let centre = MailSetup(
             domains: ["example.com"],
             forms: ["noreply@shop.se", "svara-ej@form.se", "friends@lists.se"]
         )
@@ -313,7 +313,7 @@ import Testing
     ])
     func authenticationResults(field: String, proof: MailOrigin.Proof) throws {
         let mail = Fixtures.simple("Authentication-Results: \(field)", from: "Karin <k@kund.se>")
-        let centre = MailCentre(servers: ["mx.example.com"])
+        let centre = MailSetup(servers: ["mx.example.com"])
         #expect(try MailParser.parse(mail, centre: centre).origin?.proof == proof)
         #expect(try MailParser.parse(mail).origin?.proof == MailOrigin.Proof.unknown)
     }

@@ -29,7 +29,7 @@ import Testing
         // These sample mails were sent by a mailing list or web form on a person's behalf. List the
         // sender in `forms`, so that the parser looks for the real author.
         if name.hasPrefix("01-") || name.hasPrefix("04-") {
-            let centre = MailCentre(forms: [contact.sender.address.value])
+            let centre = MailSetup(forms: [contact.sender.address.value])
             contact = try MailParser.parse([UInt8](mail), centre: centre)
         }
         var files = contact.attachments.map(\.fileName)[...]

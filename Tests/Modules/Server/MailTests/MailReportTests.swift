@@ -238,16 +238,19 @@ import Testing
     /// Each outgoing mail has a unique return address. A bounce sent to that address is matched to
     /// the mail, even if its text does not identify the mail.
     @Test func returnAddressIdentifiesTheBouncedMail() throws {
-        let address = SentMail.returnAddress("support@example.com", messageID: Self.id)
+        let address = OutboundMessageID.returnAddress("support@example.com", messageID: Self.id)
         let text = "From: system@kund.example\nDelivered-To: \(address)\n\nNo such user: karin"
         let contact = try MailParser.parse(Fixtures.mail(text))
         #expect(contact.report?.outcome == .failed)
-        #expect(contact.references.compactMap { SentMail(messageID: $0)?.entry } == [4])
+        #expect(contact.references.compactMap { OutboundMessageID(messageID: $0)?.entry } == [4])
         // Out-of-office notices also go to the return address, but they are not delivery reports.
         let away = "From: karin@kund.example\nDelivered-To: \(address)\n\nI can not be reached."
         #expect(try MailParser.parse(Fixtures.mail(away)).report == nil)
         let long = String(repeating: "a", count: 30) + "@example.com"
-        #expect(SentMail.returnAddress(long, messageID: Self.id) == long, "64 bytes at most")
+        #expect(
+            OutboundMessageID.returnAddress(long, messageID: Self.id) == long,
+            "64 bytes at most"
+        )
     }
 
     @Test(arguments: [

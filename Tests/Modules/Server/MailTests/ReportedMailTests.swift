@@ -64,7 +64,7 @@ enum ReportedMail {
         let file = try #require(folder).appendingPathComponent("\(name).eml")
         return try MailParser.parse(
             [UInt8](try Data(contentsOf: file)),
-            centre: MailCentre(domains: ["example.com"])
+            centre: MailSetup(domains: ["example.com"])
         )
     }
 

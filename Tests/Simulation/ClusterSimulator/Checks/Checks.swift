@@ -175,7 +175,7 @@ final class Checks {
 
     /// Checks log matching: an index and a term uniquely identify an entry and all entries before
     /// it.
-    private func record(_ entries: [Entry], behind log: ShadowLog, _ group: GroupID) {
+    private func record(_ entries: [LogEntry], behind log: ShadowLog, _ group: GroupID) {
         guard let first = entries.first, var before = log.term(at: first.index.previous) else {
             return
         }
@@ -255,7 +255,7 @@ final class Checks {
     }
 
     /// Checks the committed entries that a replica passes to its store.
-    func committed(_ node: NodeID, _ group: GroupID, _ entries: [Entry], durable: LogIndex) {
+    func committed(_ node: NodeID, _ group: GroupID, _ entries: [LogEntry], durable: LogIndex) {
         var account = groups[group] ?? GroupAccount()
         for entry in entries {
             if entry.index > durable {

@@ -35,7 +35,7 @@ struct ShadowLog {
 
     /// Appends entries, overwriting existing entries from the same index on.
     /// - Returns: whether conflicting entries were removed.
-    mutating func append(_ entries: [Entry]) -> Bool {
+    mutating func append(_ entries: [LogEntry]) -> Bool {
         var conflict = false
         for entry in entries where entry.index > base.index {
             let position = Int(entry.index.rawValue - base.index.rawValue) - 1
@@ -55,7 +55,7 @@ struct ShadowLog {
 }
 
 extension ShadowLog.Item {
-    init(_ entry: Entry) {
+    init(_ entry: LogEntry) {
         term = entry.term
         var trace = Trace()
         trace.note(UInt64(entry.kind.rawValue), UInt64(entry.payload.count))

@@ -48,9 +48,9 @@ final class TimerCheck {
     private var creates: [SHA256Digest: CaseID] = [:]
     private var epochs: [ShardID: Epoch] = [:]
     private var times: [ShardID: Timestamp] = [:]
-    /// The owner of each assigned or open case. A case is listed only if the coordinator chose its
-    /// owner, or confirmed that the owner had room for it.
-    private(set) var given: [CaseID: PrincipalID] = [:]
+    /// The assignee of each assigned or open case. A case is listed only if the coordinator chose its
+    /// assignee, or confirmed that the assignee had room for it.
+    private(set) var given: [CaseID: UserID] = [:]
 
     init(_ world: World) { self.world = world }
 
@@ -87,7 +87,7 @@ final class TimerCheck {
     }
 
     /// Checks an applied entry and updates the expected timers.
-    func applied(_ shard: ShardID, _ result: AppliedResult, _ entry: Entry) {
+    func applied(_ shard: ShardID, _ result: AppliedResult, _ entry: LogEntry) {
         guard result.index > seen[shard] ?? .zero else { return }
         seen[shard] = result.index
         guard case .answered(let answer, let remembered) = result.outcome else { return }
@@ -132,16 +132,20 @@ final class TimerCheck {
         if [.open, .parked, .pending, .resolved].contains(item.after.status) {
             rings.remove(item.caseID)
         }
-        let owner = item.after.owner
+        let assignee = item.after.assignee
         let isInHand = item.after.status == .assigned || item.after.status == .open
-        guard isInHand, let owner, isGiven || given[item.caseID] == owner else {
+        guard isInHand, let assignee, isGiven || given[item.caseID] == assignee else {
             given[item.caseID] = nil
             return
         }
-        given[item.caseID] = owner
-        let count = given.values.count { $0 == owner }
-        if let entry = Conversation.staff.first(where: { $0.id == owner }), count > entry.maximum {
-            world.fail("\(owner) was given \(count) cases, and may have \(entry.maximum)")
+        given[item.caseID] = assignee
+        let count = given.values.count { $0 == assignee }
+        if let entry = Conversation.staff.first(where: { $0.id == assignee }),
+            count > entry.effectiveCaseLimit
+        {
+            world.fail(
+                "\(assignee) was given \(count) cases, and may have \(entry.effectiveCaseLimit)"
+            )
         }
     }
 
@@ -161,7 +165,7 @@ final class TimerCheck {
                 }
             }
             switch command.action {
-            case .proposeSolution(_, let message):
+            case .resolve(_, let message):
                 windows[item.caseID] = command.reopenWindow
                 solutions[item.caseID] = item.firstEntry
                 solvedAt[item.caseID] = item.at
@@ -169,7 +173,7 @@ final class TimerCheck {
             case .requestInfo:
                 silences[item.caseID] = (since: item.at, isToRemind: command.mail != nil)
                 said(command, item)
-            case .comment where command.actor.role.isStaff:
+            case .reply where command.actor.role.isStaff:
                 if item.after.status == .pending, item.before?.status ?? .pending != .pending {
                     silences[item.caseID] = (since: item.at, isToRemind: command.mail != nil)
                 }
@@ -186,10 +190,10 @@ final class TimerCheck {
                 (due[item.caseID], closedAt[item.caseID]) = (before?.due, before?.closedAt)
             // An update that clears the assignee is a transfer to the case's own queue.
             case .transferToQueue,
-                .update where item.before?.owner != nil && item.after.owner == nil:
+                .update where item.before?.assignee != nil && item.after.assignee == nil:
                 let noReply = silences[item.caseID].map { ($0.since, $0.isToRemind) }
                 moved[item.caseID] = (due[item.caseID], noReply)
-            case .takeBack:
+            case .undoTransfer:
                 let before = moved.removeValue(forKey: item.caseID)
                 due[item.caseID] = before?.due
                 silences[item.caseID] = before?.noReply.map { (since: $0.0, isToRemind: $0.1) }
@@ -207,7 +211,7 @@ final class TimerCheck {
             // does not cover.
             let hasOthers =
                 item.after.priority == .urgent || item.after.movedBy != nil
-                || item.action == .takeBack
+                || item.action == .undoTransfer
             if let said = item.dueAt, said != expected, !hasOthers {
                 world.fail("case \(item.caseID) says it is due at another time than it should")
             }
@@ -295,7 +299,7 @@ final class TimerCheck {
             }
             silences[item.caseID]?.isToRemind = false
             reminders[item.caseID, default: []].insert(item.firstEntry)
-        case (.noAnswer, .sweep(_, let asOf, _, _, _)):
+        case (.noReply, .sweep(_, let asOf, _, _, _)):
             world.coverage[.silenceEnded] += 1
             check(item, asOf)
             settle(item)
@@ -307,9 +311,9 @@ final class TimerCheck {
         case (.decline, .sweep(_, let asOf, _, _, _)):
             world.coverage[.offerEnded] += 1
             check(item, asOf)
-        case (.release, .ownerGone):
-            world.coverage[.ownerLeft] += 1
-            // The case has lost its owner and is back in the queue. If it was parked, its timer for
+        case (.release, .assigneeGone):
+            world.coverage[.assigneeLeft] += 1
+            // The case has lost its assignee and is back in the queue. If it was parked, its timer for
             // resuming no longer applies.
             due[item.caseID] = nil
         case (.archive, .archivePage(_, _, let boundary, _)):
@@ -351,11 +355,11 @@ extension ShardCommand {
         switch self {
         case .sweep(let epoch, _, _, _, _), .beginNight(let epoch, _, _),
             .archivePage(let epoch, _, _, _), .erasePage(let epoch, _, _),
-            .ownerGone(let epoch, _, _), .ownerBack(let epoch, _),
+            .assigneeGone(let epoch, _, _), .assigneeBack(let epoch, _),
             .offer(let epoch, _, _, _, _), .endReservations(let epoch, _):
             epoch
         case .onCase, .claim, .recordClaim, .closeQueue, .beginDelivery, .endDelivery,
-            .allowAutomatic, .refuseMail, .setService, .retryDeliveries, .raiseVersion, .putChunk,
+            .allowAutomatic, .rejectEmail, .setService, .retryDeliveries, .raiseVersion, .putChunk,
             .repairFile, .markSeen, .readMention, .onProfile, .eraseProfile, .skipNumbers:
             nil
         }

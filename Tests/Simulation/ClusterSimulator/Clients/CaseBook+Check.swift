@@ -25,7 +25,7 @@ extension CaseBook {
                 try replica.machine.machine.store.read { reader throws(StoreError) in
                     explain(id, try history(of: id, reader))
                     try countWords(in: id, reader)
-                    try checkOwner(of: id, reader)
+                    try checkAssignee(of: id, reader)
                     try checkNumber(of: id, among: &numbers, reader)
                 }
             } catch {
@@ -61,7 +61,7 @@ extension CaseBook {
             step.output = .accepted(
                 version: item.version,
                 status: item.after.status,
-                owner: item.after.owner
+                assignee: item.after.assignee
             )
             steps.append(step)
         }
@@ -102,11 +102,11 @@ extension CaseBook {
 
     /// Checks that no active case is owned by an agent who was removed from the directory. No agent
     /// would ever work on such a case.
-    private func checkOwner(of id: CaseID, _ reader: ShardReader) throws(StoreError) {
-        guard let record = try reader.record(id), record.status.hasOwner,
-            record.status != .resolved, let owner = record.owner, world.hasLeft(owner)
+    private func checkAssignee(of id: CaseID, _ reader: ShardReader) throws(StoreError) {
+        guard let record = try reader.record(id), record.status.hasAssignee,
+            record.status != .resolved, let assignee = record.assignee, world.hasLeft(assignee)
         else { return }
-        world.fail("case \(id) is \(record.status) with \(owner), who has left the directory")
+        world.fail("case \(id) is \(record.status) with \(assignee), who has left the directory")
     }
 
     /// Checks that a case's number is its own, and leads to its shard and its record.
@@ -162,10 +162,10 @@ extension FeedItem {
         case .closeByTimer: .closeByTimer
         case .resume: .resumeByTimer
         case .remind: .reminded
-        case .noAnswer: .noAnswer
-        case .callForHelp: .calledForHelp
+        case .noReply: .noAnswer
+        case .supervisorAlert: .calledForHelp
         case .archive: .archive
-        case .assign: after.owner.map { .offered($0) }
+        case .assign: after.assignee.map { .offered($0) }
         case .decline: .offerEnded
         case .release: .released
         case .delivered: .delivered
@@ -179,7 +179,7 @@ extension CaseAction {
     /// The action's text, if it appears verbatim in the case's history.
     var words: String? {
         switch self {
-        case .comment(let message): message.text
+        case .reply(let message): message.text
         case .note(let text), .draft(let text): text
         default: nil
         }

@@ -124,7 +124,7 @@ final class CaseBook {
             return .accepted(
                 version: receipt.version,
                 status: receipt.status,
-                owner: receipt.owner
+                assignee: receipt.assignee
             )
         case .refused(let refusal): return .refused(refusal)
         case .claimed, .swept, .profile:

@@ -10,11 +10,11 @@ import Primitives
 final class ChatBook {
     private static let chatsMax = 4
     private static let delay = TimeSpan(milliseconds: 400)
-    private static let agent = Actor(id: PrincipalID("boss"), role: .supervisor)
-    private static let widget = Actor(id: PrincipalID("channel:chat"), role: .intake)
-    private static let visitor = PrincipalID("visitor:kim")
+    private static let agent = Actor(id: UserID("boss"), role: .supervisor)
+    private static let widget = Actor(id: UserID("channel:chat"), role: .intake)
+    private static let visitor = UserID("visitor:kim")
     /// The chats stand under the address that the visitor gives.
-    private static let customer = PrincipalID("mailto:visitor@example.org")
+    private static let customer = UserID("mailto:visitor@example.org")
 
     private struct Chat {
         var entries: UInt64 = 0
@@ -36,7 +36,7 @@ final class ChatBook {
     func next(words: String) -> (shard: ShardID, command: ShardCommand) {
         guard !caseIDs.isEmpty, caseIDs.count >= Self.chatsMax || world.chance(80) else {
             var new = NewCase(
-                requester: Requester(principal: Self.visitor, address: "visitor@example.org"),
+                requester: Requester(identity: Self.visitor, email: "visitor@example.org"),
                 channel: .chat,
                 firstMessage: CaseMessage(text: words),
                 queue: Conversation.queue
@@ -48,7 +48,7 @@ final class ChatBook {
             let shard = ShardID(UInt16(world.draw(0...Int64(world.options.shards) - 1)))
             return (shard, keyed(.create(new), by: Self.widget, nil))
         }
-        let (id, line) = (world.pick(caseIDs), CaseAction.comment(CaseMessage(text: words)))
+        let (id, line) = (world.pick(caseIDs), CaseAction.reply(CaseMessage(text: words)))
         var visitor = Actor(id: Self.visitor, role: .requester)
         (visitor.onlyCase, visitor.isVisitor) = (id, true)
         switch world.draw(0...9) {
@@ -62,10 +62,10 @@ final class ChatBook {
 
     private func keyed(_ action: CaseAction, by actor: Actor, _ id: CaseID?) -> ShardCommand {
         var command = Conversation.make(actor, id, action, world)
-        command.chat = ChatFacts(emailDelay: Self.delay)
+        command.chat = ChatContext(emailDelay: Self.delay)
         let key = "chat-\(world.drawSeed())"
         let scope = IdempotencyScope(
-            principal: actor.id,
+            user: actor.id,
             method: "chat",
             key: key,
             requestHash: .zero
@@ -96,7 +96,7 @@ final class ChatBook {
         if chats[item.caseID] == nil { caseIDs.append(item.caseID) }
         var chat = chats[item.caseID] ?? Chat()
         chat.entries = item.firstEntry + UInt64(item.entryCount) - 1
-        if item.action == .comment, item.role.isStaff {
+        if item.action == .reply, item.role.isStaff {
             (chat.lastReply, chat.emailAt) = (item.firstEntry, item.at + Self.delay)
         } else if item.action == .emailReplies {
             world.coverage[.chatRepliesEmailed] += 1

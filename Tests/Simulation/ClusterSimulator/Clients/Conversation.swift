@@ -6,28 +6,28 @@ import Primitives
 /// permission for the command.
 enum Conversation {
     private static let team = TeamID("default")
-    static let queue = QueueFacts(id: QueueID("default"), team: team)
-    private static let agents = [PrincipalID("anna"), leaver.id].map {
+    static let queue = QueueRef(id: QueueID("default"), team: team)
+    private static let agents = [UserID("anna"), leaver.id].map {
         Actor(id: $0, role: .agent, teams: [team])
     }
     /// The agent whom the simulation may remove from the user directory.
-    static let leaver = DirectoryEntry(
-        id: PrincipalID("bo"),
+    static let leaver = UserRecord(
+        id: UserID("bo"),
         role: .agent,
         teams: [team],
-        caseMaximum: 5
+        caseLimit: 5
     )
     /// The agents who are offered cases in simulations with automatic assignment.
     static let staff = ["dina", "emil"].map {
-        DirectoryEntry(id: PrincipalID($0), role: .agent, teams: [team], caseMaximum: 2)
+        UserRecord(id: UserID($0), role: .agent, teams: [team], caseLimit: 2)
     }
     /// The queue that all simulated cases use. Two timeouts are set to their minimum: the time to
     /// accept an offered case, and the time that an absent agent keeps a case.
     static let shortOffers = WorkQueue(
         id: queue.id,
         team: team,
-        offerTime: SystemLimits.offerTimeBounds.lowerBound,
-        absentTime: SystemLimits.slaTargetBounds.lowerBound
+        acceptTimeout: SystemLimits.acceptTimeoutBounds.lowerBound,
+        unassignAfter: SystemLimits.slaTargetBounds.lowerBound
     )
     /// The queue's rule for customers who do not reply. The times are short enough to expire during
     /// a simulation.
@@ -38,27 +38,27 @@ enum Conversation {
     )
     static let service = [queue.id: QueueService(noReply: noReply)]
     private static let requester = Actor(
-        id: PrincipalID("mailto:kim@example.org"),
+        id: UserID("mailto:kim@example.org"),
         role: .requester
     )
-    private static let supervisor = Actor(id: PrincipalID("boss"), role: .supervisor, teams: [team])
+    private static let supervisor = Actor(id: UserID("boss"), role: .supervisor, teams: [team])
     private static let robot = Actor(
-        id: PrincipalID("robot"),
+        id: UserID("robot"),
         role: .aiAgent,
         teams: [team],
         queues: [queue.id]
     )
 
-    private static let integration = Actor(id: PrincipalID("crm"), role: .integration)
+    private static let integration = Actor(id: UserID("crm"), role: .integration)
 
     /// Returns a command that creates a case.
     static func creation(words: String, _ world: World) -> CaseCommand {
         let new = NewCase(
             title: words,
             requester: Requester(
-                principal: requester.id,
+                identity: requester.id,
                 name: "Kim",
-                address: world.options.sendsMail ? "kim@example.org" : ""
+                email: world.options.sendsMail ? "kim@example.org" : ""
             ),
             channel: world.options.givesCasesOut && world.chance(40) ? .chat : .email,
             firstMessage: CaseMessage(text: words),
@@ -77,16 +77,16 @@ enum Conversation {
         case 0..<4:
             var message = CaseMessage(text: words)
             message.isFromCustomer = true
-            (actor, action) = (integration, .comment(message))
-        case 4..<5: (actor, action) = (integration, .comment(CaseMessage(text: words)))
+            (actor, action) = (integration, .reply(message))
+        case 4..<5: (actor, action) = (integration, .reply(CaseMessage(text: words)))
         case 5..<6:
             var update = FieldUpdate()
             update.externalID = words
             (actor, action) = (integration, .update(update))
         case 6..<18:
             actor = requester
-            action = .comment(CaseMessage(text: words))
-        case 18..<26: action = .comment(CaseMessage(text: words))
+            action = .reply(CaseMessage(text: words))
+        case 18..<26: action = .reply(CaseMessage(text: words))
         case 26..<32: action = .note(words)
         case 32..<34:
             actor = robot
@@ -95,8 +95,8 @@ enum Conversation {
             actor = agent
             action = .assignToMe
         case 50..<64:
-            action = .proposeSolution(note: "n", message: world.chance(75) ? "m" : "")
-        case 64..<68: action = .proposeSolution(note: "", message: "")
+            action = .resolve(note: "n", message: world.chance(75) ? "m" : "")
+        case 64..<68: action = .resolve(note: "", message: "")
         case 68..<72:
             actor = requester
             action = .rejectSolution(reason: "no")
@@ -120,15 +120,15 @@ enum Conversation {
         default:
             switch world.draw(0...5) {
             case 0: action = .transferToQueue(queue, reason: "wrong")
-            case 1: action = .takeBack
+            case 1: action = .undoTransfer
             case 2: action = .update(FieldUpdate(priority: .urgent))
-            case 3: (actor, action) = (supervisor, .helped)
-            case 4: (actor, action) = (supervisor, .comment(CaseMessage(text: words)))
+            case 3: (actor, action) = (supervisor, .dismissAlert)
+            case 4: (actor, action) = (supervisor, .reply(CaseMessage(text: words)))
             default: action = .addTag("tag")
             }
         }
         var command = make(actor, id, action, world)
-        if action.name == .comment, world.isUpgraded {
+        if action.name == .reply, world.isUpgraded {
             command.setsPending = world.chance(50)
         }
         if action.name == .note { command.named = [agent] }
@@ -141,7 +141,7 @@ enum Conversation {
     /// The salt picks them, so that they leave the other draws alone.
     private static func changes(after command: CaseCommand) -> CaseChanges? {
         let (name, draw) = (command.action.name, Int(command.salt[0]))
-        guard [.comment, .proposeSolution, .update].contains(name), draw % 2 == 0 else {
+        guard [.reply, .resolve, .update].contains(name), draw % 2 == 0 else {
             return nil
         }
         var changes = CaseChanges()
@@ -152,15 +152,15 @@ enum Conversation {
     }
 
     /// Returns a random command by the agent to whom the case was assigned.
-    static func work(on id: CaseID, by owner: PrincipalID, _ world: World) -> CaseCommand {
+    static func work(on id: CaseID, by assignee: UserID, _ world: World) -> CaseCommand {
         let action: CaseAction =
             switch world.draw(0...99) {
             case 0..<50: .accept
             case 50..<60: .decline(reason: "no time")
-            case 60..<80: .proposeSolution(note: "n", message: "m")
+            case 60..<80: .resolve(note: "n", message: "m")
             default: .close(notes: "done")
             }
-        return make(Actor(id: owner, role: .agent, teams: [team]), id, action, world)
+        return make(Actor(id: assignee, role: .agent, teams: [team]), id, action, world)
     }
 
     /// Returns a command in which a random agent claims the case.
@@ -186,7 +186,8 @@ enum Conversation {
             salt: (0..<CaseLimits.saltBytes).map { _ in UInt8(world.draw(0...255)) },
             reopenWindow: world.options.reopenWindow,
             shardCount: action.name == .create ? UInt32(world.options.shards) : 0,
-            mail: world.options.sendsMail ? MailFacts(domain: "example.com", incarnation: 1) : nil,
+            mail: world.options.sendsMail
+                ? MailContext(domain: "example.com", incarnation: 1) : nil,
             clusterVersion: world.clusterVersion
         )
     }

@@ -10,7 +10,7 @@ final class MailBook {
     /// The maximum number of distinct mails. After that, only duplicates arrive.
     private static let mailsMax = 12
 
-    static let channel = PrincipalID("channel:email")
+    static let channel = UserID("channel:email")
 
     struct Mail {
         let key: String
@@ -23,7 +23,7 @@ final class MailBook {
         /// identical.
         var scope: IdempotencyScope {
             IdempotencyScope(
-                principal: MailBook.channel,
+                user: MailBook.channel,
                 method: "/casecluster.v1.Intake/Submit",
                 key: key,
                 requestHash: contentHash

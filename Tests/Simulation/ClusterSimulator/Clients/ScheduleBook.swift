@@ -8,8 +8,8 @@ import Primitives
 /// first. `RelayBook` checks that its email leaves. The cases stay open and are in no other book.
 final class ScheduleBook {
     private static let casesMax = 3
-    private static let agent = Actor(id: PrincipalID("boss"), role: .supervisor)
-    private static let customer = Actor(id: PrincipalID("mailto:lee@example.org"), role: .requester)
+    private static let agent = Actor(id: UserID("boss"), role: .supervisor)
+    private static let customer = Actor(id: UserID("mailto:lee@example.org"), role: .requester)
 
     private unowned let world: World
     private var waiting: [CaseID: (text: String, at: Timestamp)] = [:]
@@ -22,7 +22,7 @@ final class ScheduleBook {
     func next(words: String) -> (shard: ShardID, command: ShardCommand) {
         guard !caseIDs.isEmpty, caseIDs.count >= Self.casesMax || world.chance(80) else {
             let new = NewCase(
-                requester: Requester(principal: Self.customer.id, address: "lee@example.org"),
+                requester: Requester(identity: Self.customer.id, email: "lee@example.org"),
                 channel: .email,
                 firstMessage: CaseMessage(text: words),
                 queue: Conversation.queue
@@ -34,10 +34,10 @@ final class ScheduleBook {
         let sendAt = world.latestTime + TimeSpan(milliseconds: world.draw(100...1_200))
         let (action, actor): (CaseAction, Actor) =
             switch world.draw(0...9) {
-            case 0..<2: (.comment(CaseMessage(text: words)), Self.customer)
-            case 2: (.cancelScheduledReply(entry: 0, discard: world.chance(50)), Self.agent)
-            case 3: (.sendScheduledReply(entry: 0), Self.agent)
-            default: (.scheduleReply(text: words, sendAt: sendAt, resolves: false), Self.agent)
+            case 0..<2: (.reply(CaseMessage(text: words)), Self.customer)
+            case 2: (.cancelSend(entry: 0, discard: world.chance(50)), Self.agent)
+            case 3: (.sendNow(entry: 0), Self.agent)
+            default: (.sendLater(text: words, sendAt: sendAt, resolves: false), Self.agent)
             }
         return (id.shard, keyed(action, by: actor, id))
     }
@@ -45,7 +45,7 @@ final class ScheduleBook {
     private func keyed(_ action: CaseAction, by actor: Actor, _ id: CaseID?) -> ShardCommand {
         let key = "later-\(world.drawSeed())"
         let scope = IdempotencyScope(
-            principal: actor.id,
+            user: actor.id,
             method: "later",
             key: key,
             requestHash: .zero
@@ -68,11 +68,11 @@ final class ScheduleBook {
         if case .onCase(let inner, _) = command { asked = inner.action }
         switch (item.action, asked) {
         case (.create, _): caseIDs.append(id)
-        case (_, .scheduleReply(let text, let at, _)): waiting[id] = (text, at)
-        case (.cancelScheduledReply, _): waiting[id] = nil
-        case (.comment, _) where item.role == .requester:
+        case (_, .sendLater(let text, let at, _)): waiting[id] = (text, at)
+        case (.cancelSend, _): waiting[id] = nil
+        case (.reply, _) where item.role == .requester:
             if waiting.removeValue(forKey: id) != nil { world.coverage[.scheduledReplyHeld] += 1 }
-        case (.comment, _):
+        case (.reply, _):
             guard let reply = waiting.removeValue(forKey: id), asked != nil || reply.at <= item.at
             else {
                 return world.fail("case \(id): a reply is sent early, twice, or although stopped")

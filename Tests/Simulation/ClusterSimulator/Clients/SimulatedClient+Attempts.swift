@@ -83,7 +83,7 @@ extension SimulatedClient {
     /// Asks the coordinator to reserve one of an agent's case slots. Passes nil to `done` if no
     /// result is available.
     func reserve(
-        for agent: PrincipalID,
+        for agent: UserID,
         _ id: CaseID,
         _ done: @escaping (Capacity?) -> Void
     ) {
@@ -94,10 +94,10 @@ extension SimulatedClient {
             done(room)
         }
         world.plan(after: attemptTime()) { end(nil) }
-        askCoordinator(.room(agent, id)) { [self] answer in
+        askCoordinator(.capacity(agent, id)) { [self] answer in
             guard let answer else { return end(nil) }
             do {
-                let facts = try AssignmentFacts(decoding: answer)
+                let facts = try AssignmentContext(decoding: answer)
                 if facts.capacity != nil { world.coverage[.capacityReserved] += 1 }
                 end(facts.capacity)
             } catch {

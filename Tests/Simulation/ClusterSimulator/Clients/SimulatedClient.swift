@@ -114,7 +114,7 @@ final class SimulatedClient {
 
     private func scope(_ command: CaseCommand, _ key: String) -> IdempotencyScope {
         IdempotencyScope(
-            principal: command.actor.id,
+            user: command.actor.id,
             method: "/casecluster.v1.Cases/\(command.action.name)",
             key: key,
             requestHash: SHA256Digest(hashing: command.encodedBytes)
@@ -138,15 +138,15 @@ final class SimulatedClient {
         // so it could not record the operation.
         let given = world.checks.timers.given.filter { world.book.histories[$0.key] != nil }
             .sorted { $0.key < $1.key }
-        if world.chance(60), let (id, owner) = given.randomElement(using: &world.random) {
-            return perform(Conversation.work(on: id, by: owner, world), key: key())
+        if world.chance(60), let (id, assignee) = given.randomElement(using: &world.random) {
+            return perform(Conversation.work(on: id, by: assignee, world), key: key())
         }
         let command = Conversation.claim(id, world)
         let scope = scope(command, key())
         reserve(for: command.actor.id, id) { [self] room in
             guard let room else { return rest() }
             var command = command
-            command.assignment = AssignmentFacts(capacity: room)
+            command.assignment = AssignmentContext(capacity: room)
             perform(command, scope)
         }
     }

@@ -9,8 +9,8 @@ import Primitives
 final class MergeBook {
     /// With few cases in play, merges meet each other: in chains, and in opposite directions.
     private static let hotCases = 5
-    static let customers = ["ann", "ben"].map { Actor(id: PrincipalID($0), role: .requester) }
-    static let supervisor = Actor(id: PrincipalID("boss"), role: .supervisor)
+    static let customers = ["ann", "ben"].map { Actor(id: UserID($0), role: .requester) }
+    static let supervisor = Actor(id: UserID("boss"), role: .supervisor)
 
     struct Case {
         let customer: Actor
@@ -60,7 +60,7 @@ final class MergeBook {
             let text = Self.tag(of: customer) + words
             let new = NewCase(
                 title: text,
-                requester: Requester(principal: customer.id),
+                requester: Requester(identity: customer.id),
                 channel: .api,
                 firstMessage: CaseMessage(text: text),
                 queue: Conversation.queue
@@ -69,7 +69,7 @@ final class MergeBook {
         }
         var (id, actor) = (world.pick(hot), Self.supervisor)
         let customer = cases[id]?.customer ?? actor
-        let comment = CaseAction.comment(CaseMessage(text: Self.tag(of: customer) + words))
+        let comment = CaseAction.reply(CaseMessage(text: Self.tag(of: customer) + words))
         let action: CaseAction
         switch world.draw(0...99) {
         case 0..<30: action = .merge(MergeOrder(target: world.pick(hot)))
@@ -79,7 +79,7 @@ final class MergeBook {
         case 45..<80: (actor, action) = (customer, comment)
         case 80..<88: action = comment
         case 88..<92: action = .note(Self.tag(of: actor) + words)
-        case 92..<95: action = .proposeSolution(note: Self.tag(of: actor), message: "")
+        case 92..<95: action = .resolve(note: Self.tag(of: actor), message: "")
         case 95..<97: action = .close(notes: Self.tag(of: actor))
         default: action = world.pick([.delete(reason: "r"), .restore, .erase(reason: "r")])
         }
@@ -194,7 +194,7 @@ final class MergeBook {
         case .erase:
             undos += 1
             cases[id]?.target = nil
-        case .comment(let message):
+        case .reply(let message):
             guard let comment = comments[message.text] else { return }
             // An attempt that took another way before an undo is unknown to the one after it.
             if !comment.cases.isEmpty, comment.undos == undos {
@@ -202,7 +202,7 @@ final class MergeBook {
             }
             comments[message.text]?.cases.append(id)
             cases[id]?.comments += 1
-            if scope.principal != cases[id]?.customer.id { world.coverage[.commentPassedOn] += 1 }
+            if scope.user != cases[id]?.customer.id { world.coverage[.commentPassedOn] += 1 }
         default: break
         }
     }

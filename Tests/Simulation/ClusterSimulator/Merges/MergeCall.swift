@@ -5,7 +5,7 @@ import Primitives
 import ReplicaStore
 
 /// A client's command, on a node that performs the server's steps for merges: `CaseMerger`, and
-/// `MergedComment` for a customer whose case has refused their comment.
+/// `MergedReplyRoute` for a customer whose case has refused their comment.
 ///
 /// A step that fails ends the call, and the client repeats it with the same key, perhaps on another
 /// node and while the first one still works on it.
@@ -25,7 +25,7 @@ struct MergeCall: SimulatedClient.Question {
             guard case .failure(.wrongStatus) = outcome, command.actor.role == .requester else {
                 return steps.finish(outcome)
             }
-            steps.run(MergedComment(command, scope), refused: outcome)
+            steps.run(MergedReplyRoute(command, scope), refused: outcome)
         }
     }
 }
@@ -65,7 +65,7 @@ private struct Steps {
         }
     }
 
-    func run(_ comment: MergedComment, refused: Outcome) {
+    func run(_ comment: MergedReplyRoute, refused: Outcome) {
         var comment = comment
         switch comment.next {
         case .read(let id):

@@ -7,7 +7,7 @@ extension SimulatedClient {
         let merges = world.merges
         let command = merges.next(words: nextWords())
         let scope = IdempotencyScope(
-            principal: command.actor.id,
+            user: command.actor.id,
             method: "merges",
             key: "merges-\(world.drawSeed())",
             requestHash: SHA256Digest(hashing: command.encodedBytes)

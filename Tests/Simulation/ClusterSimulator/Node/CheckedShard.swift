@@ -40,7 +40,7 @@ final class CheckedShard: RoutedMachine, MachineFile, @unchecked Sendable {
         return machine.encode(command, at: at)
     }
 
-    func apply(_ entries: [Entry]) throws -> [ShardResult?] {
+    func apply(_ entries: [LogEntry]) throws -> [ShardResult?] {
         var answers: [ShardResult?] = []
         var rest = entries[...]
         let every = world.options.checksumEntries

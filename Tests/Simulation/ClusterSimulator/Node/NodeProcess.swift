@@ -68,7 +68,7 @@ final class NodeProcess: @unchecked Sendable {
     private var clocks: ClockExchange?
     private var mails: OutboxScheduler<SimulatedCarrier>?
     private(set) var presence: NodePresence?
-    private var absent: AbsentOwners<CheckedShard>?
+    private var absent: AbsentAssignees<CheckedShard>?
     private var leaderReturns: UInt64 = 0
 
     init(_ world: World, _ node: SimulatedNode) throws {
@@ -226,7 +226,7 @@ final class NodeProcess: @unchecked Sendable {
         if world.options.givesCasesOut {
             let presence = NodePresence(node: node.id, clock: clock, times: World.presenceTimes)
             self.presence = presence
-            absent = makeAbsentOwners(presence, system, clock, coordinator)
+            absent = makeAbsentAssignees(presence, system, clock, coordinator)
             absent?.start()
         }
         if world.options.sendsMail {
@@ -360,7 +360,7 @@ final class NodeProcess: @unchecked Sendable {
                 system.ask(StampedSystemCommand(at: .zero, command: .initialize(world.founding))) {
                     _ in
                 }
-            } else if state.settings.night != .every(seconds: world.options.nightSeconds) {
+            } else if state.settings.archiveTime != .every(seconds: world.options.nightSeconds) {
                 let night = NamedValue("night", "every \(world.options.nightSeconds)s")
                 system.ask(StampedSystemCommand(at: .zero, command: .setSettings([night]))) { _ in }
             }
@@ -578,13 +578,13 @@ extension NodeProcess: ReplicaObserver {
         if isAlive { world.checks.gaveAway(node.id, group) }
     }
 
-    func delivered(_ entries: [Entry], of group: GroupID) {
+    func delivered(_ entries: [LogEntry], of group: GroupID) {
         guard isAlive else { return }
         world.checks.committed(
             node.id,
             group,
             entries.map {
-                Entry(term: $0.term, index: $0.index, kind: $0.kind, payload: $0.payload)
+                LogEntry(term: $0.term, index: $0.index, kind: $0.kind, payload: $0.payload)
             },
             durable: durable[group] ?? .zero
         )

@@ -26,7 +26,7 @@ final class SimulatedCarrier: MailTransport, @unchecked Sendable {
         _ shard: GroupRoute<CheckedShard>,
         at now: Timestamp,
         limit: Int,
-        _ reply: @escaping @Sendable ([Delivery]) -> Void
+        _ reply: @escaping @Sendable ([OutboxRow]) -> Void
     ) {
         shard.read { [self] failure in
             guard failure == nil, let machine = shard.local?.machine.machine else {
@@ -42,7 +42,7 @@ final class SimulatedCarrier: MailTransport, @unchecked Sendable {
     }
 
     func send(
-        _ delivery: Delivery,
+        _ delivery: OutboxRow,
         of shard: GroupRoute<CheckedShard>,
         attempt: UInt32,
         begunAt: NIODeadline,

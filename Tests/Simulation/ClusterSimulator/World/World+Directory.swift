@@ -4,7 +4,7 @@ import CaseRuntime
 import Primitives
 import ShardRuntime
 
-/// Simulates an admin who removes a case owner from the directory and sometimes adds them again.
+/// Simulates an admin who removes a case assignee from the directory and sometimes adds them again.
 /// The coordinator must notify every shard.
 extension World {
     /// The pause between an admin's attempts, in microseconds.
@@ -17,23 +17,23 @@ extension World {
             // timeout would outlast the simulation.
             change(.put(Conversation.shortOffers)) { [unowned self] in
                 for entry in Conversation.staff {
-                    change(.putPrincipal(entry)) { [unowned self] in
+                    change(.putUser(entry)) { [unowned self] in
                         comeIn(entry.id)
                         sitDown(entry.id)
                     }
                 }
             }
         }
-        guard options.ownerLeaves else { return }
+        guard options.assigneeLeaves else { return }
         plan(after: options.busyTime / 8) { [unowned self] in
-            change(.putPrincipal(Conversation.leaver)) { [unowned self] in
+            change(.putUser(Conversation.leaver)) { [unowned self] in
                 plan(after: draw(0...options.busyTime / 2)) { [unowned self] in leave() }
             }
         }
     }
 
     /// Repeatedly marks an agent as available, because a missed call makes them unavailable.
-    private func comeIn(_ agent: PrincipalID) {
+    private func comeIn(_ agent: UserID) {
         guard !isHealing else { return }
         change(.setPresence(agent, .available)) { [unowned self] in
             plan(after: draw(1_000_000...6_000_000)) { [unowned self] in comeIn(agent) }
@@ -43,19 +43,19 @@ extension World {
     /// Describes cases that wait although an agent could take them. Nil if there are none.
     var undispatched: String? {
         guard options.givesCasesOut else { return nil }
-        let lanes = nodes.compactMap { $0.process?.coordinator?.board }.flatMap(\.lanes)
+        let lanes = nodes.compactMap { $0.process?.coordinator?.dispatchStatus }.flatMap(\.lanes)
         return lanes.first { $0.obstacle == nil || $0.obstacle == .declined }.map {
             "\($0.waiting) cases wait for nothing"
         }
     }
 
     private func leave() {
-        book.moved(.ownerGone(Conversation.leaver.id))
-        change(.removePrincipal(Conversation.leaver.id)) { [unowned self] in
+        book.moved(.assigneeGone(Conversation.leaver.id))
+        change(.removeUser(Conversation.leaver.id)) { [unowned self] in
             guard chance(60) else { return }
             plan(after: draw(0...options.busyTime / 4)) { [unowned self] in
-                book.moved(.ownerBack(Conversation.leaver.id))
-                change(.putPrincipal(Conversation.leaver)) {}
+                book.moved(.assigneeBack(Conversation.leaver.id))
+                change(.putUser(Conversation.leaver)) {}
             }
         }
     }
@@ -94,15 +94,15 @@ extension World {
         (leader(of: .system) as? ReplicaHost<SystemMachine>)?.machine.state
     }
 
-    /// Returns whether the principal was removed from the directory.
-    func hasLeft(_ principal: PrincipalID) -> Bool {
-        directory?.notices.contains { $0.principal == principal && $0.kind == .gone } ?? false
+    /// Returns whether the user was removed from the directory.
+    func hasLeft(_ user: UserID) -> Bool {
+        directory?.notices.contains { $0.user == user && $0.kind == .gone } ?? false
     }
 
     /// Describes the coordinator's pending notices, or is nil if there are none. A notice tells
-    /// every shard that a case owner was removed from the directory or added back.
+    /// every shard that a case assignee was removed from the directory or added back.
     var unfinishedNotices: String? {
         guard let waiting = directory?.pendingNotices else { return nil }
-        return waiting.isEmpty ? nil : "\(waiting.count) notices of owners are not told"
+        return waiting.isEmpty ? nil : "\(waiting.count) notices of assignees are not told"
     }
 }

@@ -76,12 +76,12 @@ extension World {
         guard let leads, let state = leads.system?.machine.state else {
             return "nobody coordinates"
         }
-        let night = state.lastNight.map {
+        let night = state.lastArchiveRun.map {
             "night \($0.number) of \($0.boundary) done by \($0.shardsDone), "
                 + ($0.finishedAt.map { "finished at \($0)" } ?? "running")
         }
         return "node \(leads.node.id) coordinates, its latest epoch is \(state.epoch); "
-            + "\(night ?? "no night yet"), \(state.settings.night)"
+            + "\(night ?? "no night yet"), \(state.settings.archiveTime)"
     }
 
     /// Describes why the cluster is not healthy yet, ignoring timers. Nil if it is healthy.

@@ -184,7 +184,7 @@ extension World {
     /// valid only if no other faults are injected.
     private func watchClock(of node: SimulatedNode, rightAt last: Int64) {
         guard !isHealing else { return }
-        let isOff = abs(node.clock.offset) > 2 * ClockJudge.boundMilliseconds * 1_000
+        let isOff = abs(node.clock.offset) > 2 * ClockSkewCheck.boundMilliseconds * 1_000
         let rightAt = isOff ? last : now
         if now - rightAt > Self.wrongClockTimeout,
             let replica = node.process?.replicas.first(where: { $0.view.role == .leader })

@@ -34,12 +34,12 @@ extension World {
     }
 
     /// Makes an agent work in the web UI for a random time and then leave.
-    func sitDown(_ person: PrincipalID) {
+    func sitDown(_ person: UserID) {
         let home = pick(nodes).id
         type(person, at: home, until: now + draw(500_000...10_000_000))
     }
 
-    private func type(_ person: PrincipalID, at home: NodeID, until end: Int64) {
+    private func type(_ person: UserID, at home: NodeID, until end: Int64) {
         guard !isHealing else { return }
         guard now < end else {
             return plan(after: draw(200_000...25_000_000)) { [unowned self] in sitDown(person) }
@@ -66,30 +66,31 @@ extension World {
         }
     }
 
-    /// Checks that the owner has not recently typed on a case that is about to be released.
+    /// Checks that the assignee has not recently typed on a case that is about to be released.
     func check(released record: CaseRecord) {
-        coverage[.ownerAbsent] += 1
-        guard let owner = record.owner, let typing = typings["\(owner) \(record.id)"] else {
+        coverage[.assigneeAbsent] += 1
+        guard let assignee = record.assignee, let typing = typings["\(assignee) \(record.id)"]
+        else {
             return
         }
         let quiet = Self.presenceTimes.quiet.milliseconds * 1_000
         if typing.heardAt + Self.decisionTime < now, typing.at + quiet - Self.decisionTime > now {
             fail(
-                "\(owner) loses case \(record.id), and typed on it \((now - typing.at) / 1_000) ms ago"
+                "\(assignee) loses case \(record.id), and typed on it \((now - typing.at) / 1_000) ms ago"
             )
         }
     }
 }
 
 extension NodeProcess {
-    /// Creates the server's real `AbsentOwners`, with hooks for the simulator's checks.
-    func makeAbsentOwners(
+    /// Creates the server's real `AbsentAssignees`, with hooks for the simulator's checks.
+    func makeAbsentAssignees(
         _ presence: NodePresence,
         _ system: GroupRoute<SystemMachine>,
         _ clock: SystemClock,
         _ coordinator: CoordinatorHost
-    ) -> AbsentOwners<CheckedShard> {
-        AbsentOwners(
+    ) -> AbsentAssignees<CheckedShard> {
+        AbsentAssignees(
             shards,
             presence: presence,
             times: World.presenceTimes,

@@ -99,7 +99,7 @@ package final class World: @unchecked Sendable {
             adminToken: NewToken(
                 id: "admin",
                 secretHash: SHA256Digest(hashing: Self.clusterID),
-                principal: PrincipalID("admin")
+                user: UserID("admin")
             )
         )
     }

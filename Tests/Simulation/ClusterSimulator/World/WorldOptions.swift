@@ -97,7 +97,7 @@ package struct WorldOptions: Sendable {
     /// because a rollback and a second failure together can lose a write.
     var rollsDiskBack = false
     /// Whether an agent who owns cases is removed from the directory.
-    var ownerLeaves = false
+    var assigneeLeaves = false
     /// Whether staff replies are sent by mail.
     var sendsMail = false
     /// Whether clients also chat and schedule replies. No world that gives cases out does, because
@@ -185,7 +185,7 @@ package struct WorldOptions: Sendable {
             spares = pick([0, 1, 2, 2])
         }
         flipsBit = chance(25)
-        ownerLeaves = chance(25)
+        assigneeLeaves = chance(25)
         // Some simulations inject only one kind of fault. The cluster then gets more work done, so
         // bugs caused by that fault are more likely to show.
         switch pick(Array(0..<100)) {

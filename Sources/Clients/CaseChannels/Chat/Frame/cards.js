@@ -44,7 +44,7 @@ export function showCards(now = shown) {
   if (!hasChat) ending.hidden = true;
   find("#last-chance").hidden = !lacksAddress;
   for (const [card, isShown] of [
-    [contact, address.required || lacksAddress && (wantsContact ?? asks)], [rating, may("submit_survey")],
+    [contact, address.required || lacksAddress && (wantsContact ?? asks)], [rating, may("rate")],
     // A visitor who reads an article for minutes can still say that it helped, until a person replies.
     [question, may("reject_solution") && !isWithAI], [helped, may("accept_solution") && hasOffer && !hasReply],
   ]) {

@@ -145,14 +145,14 @@ extension EntryPages {
     /// Tells of the removal that the user has just made, and offers to undo it.
     private static func removalNotice(_ calls: SettingsCalls) async throws -> HTML {
         guard let name = calls.query.given("removed") else { return .nothing }
-        var change = DirectoryChange()
+        var change = AuditEvent()
         (change.subject, change.name) = (Entry.subject, name)
         // The audit log has the display name. Supervisors can't read it, and their entries have none.
         if !calls.section.isForSupervisors {
-            let recent = try await calls.directory.changes(
+            let recent = try await calls.directory.listAuditLog(
                 pageSize: recentChangesMax,
                 options: calls.options
-            ).changes
+            ).events
             let newest = recent.first { $0.subject == Entry.subject && $0.name == name }
             guard let newest, newest.removed else { return .nothing }
             change = newest
@@ -164,16 +164,16 @@ extension EntryPages {
 
     // MARK: Audit log
 
-    static var audit: [AuditWords] { [entryAudit] }
+    static var audit: [AuditDescriptions] { [entryAudit] }
 
-    static var entryAudit: AuditWords {
-        AuditWords(
+    static var entryAudit: AuditDescriptions {
+        AuditDescriptions(
             subject: Entry.subject,
             sentence: { Self.sentence($0) },
             details: { calls in
                 let pages = try await Self.load(calls)
                 let names: [String]? = Entry.isRestorable ? pages.entries.map { $0.name } : nil
-                return AuditWords.Details(labels: pages.auditLabels, existing: names)
+                return AuditDescriptions.Details(labels: pages.auditLabels, existing: names)
             }
         )
     }

@@ -76,12 +76,14 @@ extension RulePages {
         return page
     }
 
-    static var audit: [AuditWords] {
-        let queue = AuditWords(
+    static var audit: [AuditDescriptions] {
+        let queue = AuditDescriptions(
             subject: Queue.subject,
             sentence: { _ in nil },
             details: {
-                AuditWords.Details(labels: try await Self.load($0).editor(of: Queue()).auditLabels)
+                AuditDescriptions.Details(
+                    labels: try await Self.load($0).editor(of: Queue()).auditLabels
+                )
             }
         )
         return [settingsAudit, queue]
@@ -153,7 +155,7 @@ extension RulePages {
             hint = t("Leave it empty for the company's text.")
             if !one.placeholderHint.isEmpty { hint += " " + one.placeholderHint }
         } else {
-            control = Overriding(own: one.control, company: company, label: label)
+            control = OverrideControl(own: one.control, company: company, label: label)
         }
         return Property<Queue>(
             name: rule.rawValue,
@@ -168,7 +170,7 @@ extension RulePages {
 }
 
 /// Stores a control's empty value as a word, because an empty rule is the company's.
-struct Worded: Control {
+struct EmptyAsKeyword: Control {
     let control: any Control
     let empty: String
 
@@ -191,7 +193,7 @@ struct Worded: Control {
 }
 
 /// A choice between the company's value and the queue's own, whose fields begin as the company's.
-private struct Overriding: Control {
+private struct OverrideControl: Control {
     let own: any Control
     /// The company's stored text.
     let company: String

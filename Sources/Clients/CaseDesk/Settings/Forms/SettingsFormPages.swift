@@ -28,13 +28,15 @@ extension SettingsFormPages {
 
     static func sentence(_ said: AuditSentence) -> HTML? { nil }
 
-    static var audit: [AuditWords] { [settingsAudit] }
+    static var audit: [AuditDescriptions] { [settingsAudit] }
 
-    static var settingsAudit: AuditWords {
-        AuditWords(
+    static var settingsAudit: AuditDescriptions {
+        AuditDescriptions(
             subject: "settings",
             sentence: { Self.sentence($0) },
-            details: { AuditWords.Details(labels: try await Self.load($0).editor.auditLabels) }
+            details: {
+                AuditDescriptions.Details(labels: try await Self.load($0).editor.auditLabels)
+            }
         )
     }
 

@@ -35,7 +35,7 @@ package final class BackupJobs: Sendable {
 
     private let accounts: MailAccounts
     private let files: FileRepairs
-    let rescue: RescueKeeper
+    let rescue: RescueFileWriter
     private let backlog = Backlog()
     private let scratchPath: String
     private let log: RateLimitedLogger
@@ -55,7 +55,7 @@ package final class BackupJobs: Sendable {
         rescue: RescueStorage,
         log: RateLimitedLogger
     ) {
-        self.rescue = RescueKeeper(accounts: accounts, storage: rescue)
+        self.rescue = RescueFileWriter(accounts: accounts, storage: rescue)
         (self.accounts, self.scratchPath, self.log) = (accounts, scratchPath, log)
         self.files = files
         keepUnshipped()
@@ -173,11 +173,11 @@ package final class BackupJobs: Sendable {
     private func reportProblem() async {
         let reason = state.withLock { $0.problems[.entries] ?? $0.problems[.copies] ?? "" }
         guard let record,
-            reason != record.problems.first(where: { $0.node == context.node })?.reason ?? ""
+            reason != record.problems.first(where: { $0.nodeID == context.node })?.reason ?? ""
         else { return }
         do {
             try await context.proposeSystem(
-                .reportBackup(BackupProblem(node: context.node, reason: reason))
+                .reportBackup(BackupProblem(nodeID: context.node, reason: reason))
             )
         } catch {
             log.notice("failed to record the backup's status", metadata: ["reason": "\(error)"])
@@ -256,7 +256,7 @@ package final class BackupJobs: Sendable {
                     drill.finishedAt = context.clock.now()
                 }
             } catch {
-                (drill.finishedAt, drill.problem) = (context.clock.now(), "\(error)")
+                (drill.finishedAt, drill.error) = (context.clock.now(), "\(error)")
                 drill.foundDamage = error is Damage
                 // The names of files are customers' data, which stays out of the log.
                 let reason = error is DamagedFiles ? "a stored file is damaged" : "\(error)"

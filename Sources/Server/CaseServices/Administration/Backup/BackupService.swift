@@ -38,11 +38,11 @@ struct BackupService: Sendable {
         guard var record = state.backup else { return BackupStatus() }
         // Hide problems reported by nodes that are down. Such a node can't clear its report, so it
         // may be outdated.
-        record.problems.removeAll { !context.isAlive($0.node) }
+        record.problems.removeAll { !context.isAlive($0.nodeID) }
         var status = BackupStatus(record)
         status.target = record.plan.target
         status.encrypted = !record.plan.key.isEmpty
-        status.lostFiles = Set(state.damage.filter(\.isLostFile).map(\.reason)).sorted()
+        status.lostAttachments = Set(state.damage.filter(\.isLostFile).map(\.reason)).sorted()
         status.keepMs = record.plan.keep.milliseconds
         status.requestedAtMs = record.plan.requestedAt.rawValue
         status.groups = UInt32(state.shardCount + 1)
@@ -148,8 +148,8 @@ struct BackupService: Sendable {
         for shard in try await context.queryAll(
             CountHeld(latest: restoration.latest, now: context.clock.now())
         ) {
-            response.waitingMails += shard.waitingMails
-            response.newMails += shard.newMails
+            response.waitingEmails += shard.waitingEmails
+            response.newEmails += shard.newEmails
             response.heldTimers += shard.heldTimers
         }
         if !request.dryRun {
@@ -160,7 +160,7 @@ struct BackupService: Sendable {
         }
         response.stage = state.restoreStage
         response.restoredToMs = restoration.cut.rawValue
-        response.mailboxes = state.mailboxes.filter(\.needsRereading).map(\.address)
+        response.mailboxes = state.mailboxes.filter(\.needsRereading).map(\.email)
         return response
     }
 }
@@ -170,7 +170,7 @@ extension CountHeld: ShardQuery {
 
     func read(_ shard: ShardReader) throws -> OpenResponse {
         let held = try shard.held(latest: latest, now: now)
-        return .with { ($0.waitingMails, $0.newMails, $0.heldTimers) = held }
+        return .with { ($0.waitingEmails, $0.newEmails, $0.heldTimers) = held }
     }
 }
 

@@ -17,7 +17,7 @@ package enum FormerCases: String {
     /// From an undone case's ID to the case that stands for it now.
     case successor
 
-    fileprivate var channel: PrincipalID { PrincipalID(IdempotencyScope.channelPrefix + rawValue) }
+    fileprivate var channel: UserID { UserID(IdempotencyScope.channelPrefix + rawValue) }
 
     /// Returns the commands with which a restore records that the contact with this claim's digest
     /// had reached a case.
@@ -39,9 +39,9 @@ package enum FormerCases: String {
 extension ServiceContext {
     /// Returns the key for facts about an email or an ID, and the shard of that email's own claim.
     private func place(of name: String) -> (key: String, GroupRoute<ShardMachine>) {
-        let email = PrincipalID(IdempotencyScope.channelPrefix + IncomingContact.Way.email.rawValue)
+        let email = UserID(IdempotencyScope.channelPrefix + IncomingContact.Way.email.rawValue)
         let scope = IdempotencyScope(
-            principal: email,
+            user: email,
             method: IntakeMethods.submit.path,
             key: name,
             requestHash: .zero
@@ -89,10 +89,10 @@ extension IntakeJob {
         }
         let reached = try await context.find(.reached, of: contact.externalKey)
         let response = try await runForAllQueues()
-        guard let id = CaseID(response.caseIDText), let shard = context.shard(of: id) else {
+        guard let id = CaseID(response.idText), let shard = context.shard(of: id) else {
             return response
         }
-        let answered = contact.references.compactMap { SentMail(messageID: $0) }.last {
+        let answered = contact.references.compactMap { OutboundMessageID(messageID: $0) }.last {
             $0.isGenuine(secret: secret)
         }
         var old = reached ?? answered?.caseID

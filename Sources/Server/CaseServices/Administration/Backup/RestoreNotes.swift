@@ -66,7 +66,7 @@ package enum RestoreNotes {
         // An automatic message is the only note that a case takes after its end.
         let hasEnded = status == .closed || status == .archived
         let actor = Actor(
-            id: PrincipalID(StoreLimits.systemName),
+            id: UserID(StoreLimits.systemName),
             role: hasEnded ? .intake : .supervisor
         )
         var message = CaseMessage(text: text)
@@ -79,7 +79,7 @@ package enum RestoreNotes {
                 salt: Array(salt.prefix(CaseLimits.saltBytes))
             ),
             IdempotencyScope(
-                principal: actor.id,
+                user: actor.id,
                 method: "restore",
                 key: "\(id) \(state.cluster?.incarnation ?? 0) \(key)",
                 requestHash: .zero

@@ -49,9 +49,9 @@ package struct ClusterService: Sendable {
         context.lookUp(&router, ClusterMethods.getSettings, settings)
         context.change(&router, ClusterMethods.setSetting, setSetting)
         context.change(&router, ClusterMethods.setSettings, setSettings)
-        context.lookUp(&router, ClusterMethods.nights, nights)
+        context.lookUp(&router, ClusterMethods.listArchiveRuns, listArchiveRuns)
         router.unary(ClusterMethods.load, calling: answerLoad)
-        router.unary(ClusterMethods.judgeClock, calling: judgeClock)
+        router.unary(ClusterMethods.confirmClock, calling: confirmClock)
         ChecksumService(context: context).register(in: &router)
         NodesService(context: context, calls: calls).register(in: &router)
     }
@@ -147,7 +147,7 @@ package struct ClusterService: Sendable {
             $0.logBytes = logBytes
             $0.uptimeMs = UInt64(max(0, SystemClock.monotonicMilliseconds() - startedAt))
             guard let step = context.clock.step else { return }
-            $0.clockStep = ClockJump.with {
+            $0.clockJump = ClockJump.with {
                 $0.timeMs = step.time.rawValue
                 $0.aheadMs = step.ahead.milliseconds
                 $0.refused = step.isRefused
@@ -157,26 +157,26 @@ package struct ClusterService: Sendable {
     }
 
     @Sendable
-    private func judgeClock(
-        _ request: JudgeClockRequest,
-        _ reply: MessageReply<JudgeClockResponse>
+    private func confirmClock(
+        _ request: ConfirmClockRequest,
+        _ reply: MessageReply<ConfirmClockResponse>
     ) {
         context.answering(reply) { [context, logger] actor throws(WireError) in
             try context.requireAdmin(actor)
             let ahead = TimeSpan(milliseconds: request.aheadMs)
-            guard let time = context.clock.judge(isRight: request.right, ahead: ahead) else {
+            guard let time = context.clock.judge(isRight: request.confirm, ahead: ahead) else {
                 throw .noClockStep
             }
             logger.notice(
-                request.right
+                request.confirm
                     ? "an admin accepted the clock jump: following the system clock"
                     : "an admin rejected the clock jump: ignoring the system clock",
                 metadata: [
                     "admin": "\(actor.id)", "time": "\(time)",
-                    "clock": "\(request.right ? time : time + ahead)",
+                    "clock": "\(request.confirm ? time : time + ahead)",
                 ]
             )
-            reply.complete(JudgeClockResponse.with { $0.timeMs = time.rawValue })
+            reply.complete(ConfirmClockResponse.with { $0.timeMs = time.rawValue })
         }
     }
 
@@ -253,15 +253,15 @@ package struct ClusterService: Sendable {
                 throw WireError.invalid("language", "takes one of \(codes)")
             }
         }
-        let checked = try ServiceRules.checked(pairs, now: context.clock.now()) { $0.rawValue }
+        let checked = try QueueRuleSync.checked(pairs, now: context.clock.now()) { $0.rawValue }
         return .setSettings(try context.sealingSecrets(in: checked, by: actor))
     }
 
     @Sendable
-    private func nights(
-        _ request: NightsRequest,
+    private func listArchiveRuns(
+        _ request: ListArchiveRunsRequest,
         _ actor: Actor
-    ) throws(WireError) -> @Sendable (SystemState) -> NightsResponse {
+    ) throws(WireError) -> @Sendable (SystemState) -> ListArchiveRunsResponse {
         try Self.requireStaff(actor)
         let paging = try Paging(
             "archive runs",
@@ -272,9 +272,11 @@ package struct ClusterService: Sendable {
         )
         let below = try paging.numbers(1)?[0] ?? .max
         return { state in
-            let older = state.nights.reversed().map(Night.init).filter { $0.number < below }
-            var response = NightsResponse()
-            response.nights = Array(older.prefix(paging.size))
+            let older = state.archiveRuns.reversed().map(ArchiveRun.init).filter {
+                $0.number < below
+            }
+            var response = ListArchiveRunsResponse()
+            response.runs = Array(older.prefix(paging.size))
             if older.count > paging.size {
                 response.nextPageToken = paging.token(afterNumbers: older[paging.size - 1].number)
             }
@@ -294,7 +296,7 @@ extension WireError {
     )
 }
 
-extension Night {
+extension ArchiveRun {
     init(_ night: NightRecord) {
         self.init()
         number = night.number
@@ -350,7 +352,7 @@ extension Setting {
         self.init()
         name = row.name
         value = settings.value(of: row.name) ?? ""
-        defaultValue = row.defaultValue
+        self.default = row.defaultValue
         description = "\(row.purpose) Takes \(row.form)."
     }
 }

@@ -45,7 +45,7 @@ final class NodeProblems: Sendable {
         func anonymous(_ words: String) -> String {
             recipient.isEmpty ? words : words.replacing(recipient, with: "…")
         }
-        let key = mailbox.flatMap { $0.usesRelay ? nil : $0.address } ?? ""
+        let key = mailbox.flatMap { $0.usesRelay ? nil : $0.email } ?? ""
         state.withLock { state in
             switch outcome {
             // The mailbox itself keeps a refusal of its sign-in as its problem.

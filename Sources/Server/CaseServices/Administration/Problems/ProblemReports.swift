@@ -53,7 +53,7 @@ struct ProblemReports: Sendable {
                 },
                 isInUse: { address in
                     address.isEmpty
-                        ? state.mailboxes.isEmpty || !state.settings.mailRelay.isEmpty
+                        ? state.mailboxes.isEmpty || !state.settings.emailRelay.isEmpty
                         : state.mailbox(address) != nil
                 }
             )

@@ -47,7 +47,7 @@ struct Budget: Sendable {
     ) -> Int64? {
         let price = cost * periodSeconds
         var own: [(name: String, perSecond: Int64)] = [(payer.name, amount)]
-        // A principal's name has no line break, so nobody can pay under these names.
+        // A user's name has no line break, so nobody can pay under these names.
         if let network = payer.network { own.append(("\n" + network, amount * networkFactor)) }
         guard let nodeFactor else { return rates.take(price, from: own, now: now) }
         let all: (name: String, perSecond: Int64) = ("\n\n", amount * nodeFactor)

@@ -25,7 +25,7 @@ extension ServiceContext {
     private static let dearMethods: Set<String> = [
         CasesMethods.list.path, CasesMethods.count.path, CasesMethods.watch.path,
         CasesMethods.desk.path, DirectoryMethods.signIn.path, CustomersMethods.get.path,
-        CustomersMethods.find.path, AssistantMethods.suggest.path, AssistantMethods.evaluate.path,
+        CustomersMethods.search.path, AssistantMethods.suggest.path, AssistantMethods.evaluate.path,
         DirectoryMethods.signOut.path, CustomersMethods.list.path,
         CasesMethods.reassignAll.path, CustomersMethods.export.path,
     ]
@@ -131,13 +131,13 @@ extension Actor {
 }
 
 extension WireError {
-    /// The principal has exceeded its rate limit.
+    /// The user has exceeded its rate limit.
     static func tooManyCalls(retryAfterMilliseconds wait: Int64) -> WireError {
         WireError(
             code: Code.resourceExhausted,
-            kind: .tooManyCalls,
+            kind: .rateLimited,
             message:
-                "too many calls from this principal: try again in \(TimeSpan(milliseconds: wait))",
+                "too many calls from this user: try again in \(TimeSpan(milliseconds: wait))",
             retryAfterMilliseconds: UInt32(clamping: wait)
         )
     }

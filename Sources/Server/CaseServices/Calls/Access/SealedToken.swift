@@ -14,8 +14,9 @@ extension SealedToken {
     /// closed to it until it is listed here.
     private static let chatPaths: Set<String> = [
         VisitorsMethods.send.path, DirectoryMethods.me.path, CasesMethods.get.path,
-        CasesMethods.history.path, CasesMethods.watch.path, CasesMethods.execute.path,
-        CasesMethods.upload.path, CasesMethods.getFile.path, CasesMethods.markSeen.path,
+        CasesMethods.listEntries.path, CasesMethods.watch.path, CasesMethods.execute.path,
+        CasesMethods.uploadAttachment.path, CasesMethods.getAttachment.path,
+        CasesMethods.markSeen.path,
         CasesMethods.typing.path, VisitorsMethods.end.path,
     ]
 
@@ -24,15 +25,15 @@ extension SealedToken {
     /// Returns the link for an email about a case. Nil if the case has no email address, or if its
     /// emails go to a different Reply-To address, which may not be the customer's.
     static func caseLink(to record: CaseRecord, from now: Timestamp) -> SealedToken? {
-        guard record.mailAddress == record.requester.address,
-            let address = ContactURI.mail(record.requester.address)
+        guard record.mailAddress == record.requester.email,
+            let address = ContactURI.mail(record.requester.email)
         else { return nil }
         return SealedToken(
             kind: .caseLink,
-            holder: PrincipalID(address),
+            holder: UserID(address),
             expiresAt: now + caseLifetime,
             caseID: record.id,
-            requester: record.requester.principal
+            requester: record.requester.identity
         )
     }
 
@@ -42,7 +43,7 @@ extension SealedToken {
         until end: Timestamp,
         _ state: SystemState
     ) -> SealedToken {
-        var link = SealedToken(kind: .signInLink, holder: PrincipalID(contact), expiresAt: end)
+        var link = SealedToken(kind: .signInLink, holder: UserID(contact), expiresAt: end)
         link.beginSession(in: state)
         return link
     }
@@ -50,19 +51,19 @@ extension SealedToken {
     /// Opens a chat. Its age counts from the case's creation, so asking again does not renew it.
     static func chat(
         _ record: CaseRecord,
-        of visitor: PrincipalID,
+        of visitor: UserID,
         in widget: WidgetRecord
     ) -> SealedToken {
         var token = uploads(of: visitor, in: widget, from: record.createdAt)
         token.caseID = record.id
-        if !record.isUnverified { token.requester = record.requester.principal }
+        if !record.isUnverified { token.requester = record.requester.identity }
         token.expiresAt = record.createdAt + caseLifetime
         return token
     }
 
     /// Permits the uploads for a visitor's first message.
     static func uploads(
-        of visitor: PrincipalID,
+        of visitor: UserID,
         in widget: WidgetRecord,
         from now: Timestamp
     ) -> SealedToken {
@@ -130,7 +131,7 @@ extension SealedToken {
 
     /// The name under which a sign-out is remembered. Many sign-outs end all older sessions of
     /// that name, so the holder of a forwarded link must not reach those of the customer's address.
-    var signOutGroup: PrincipalID { caseID.map { PrincipalID("case:\($0)") } ?? holder }
+    var signOutGroup: UserID { caseID.map { UserID("case:\($0)") } ?? holder }
 
     /// The caller, who is always a customer.
     ///
@@ -154,7 +155,8 @@ extension SealedToken {
 
     /// Whether a visitor may call the method at `path`.
     static func permits(_ path: String, toVisitor actor: Actor) -> Bool {
-        actor.onlyCase == nil ? path == CasesMethods.upload.path : chatPaths.contains(path)
+        actor.onlyCase == nil
+            ? path == CasesMethods.uploadAttachment.path : chatPaths.contains(path)
     }
 }
 

@@ -63,7 +63,7 @@ extension ServiceContext {
     /// True if the caller has the role admin or the admin permission. `Actor` does not carry the
     /// permission, because shards store actors and no rule of cases depends on it.
     func isAdmin(_ actor: Actor) -> Bool {
-        actor.role != .requester && system.machine.state.principal(actor.id)?.isAdmin == true
+        actor.role != .requester && system.machine.state.user(actor.id)?.isAdmin == true
     }
 
     func requireAdmin(_ actor: Actor) throws(WireError) {

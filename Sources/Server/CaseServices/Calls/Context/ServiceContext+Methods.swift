@@ -27,7 +27,7 @@ extension ServiceContext {
             answering(reply) { [self] actor throws(WireError) in
                 // The directory knows no holder of an email's link, and would answer "not found".
                 if actor.role == .requester,
-                    actor.isByLink || system.machine.state.principal(actor.id) == nil
+                    actor.isByLink || system.machine.state.user(actor.id) == nil
                 {
                     throw .forbidden(actor.role, needs: "staff or an admin")
                 }
@@ -45,7 +45,7 @@ extension ServiceContext {
                     }
                     // The caller's next case must get the new rules.
                     Task { [self] in
-                        await ServiceRules.notifyAll(self)
+                        await QueueRuleSync.notifyAll(self)
                         reply.answer(result, change.answer)
                     }
                 }

@@ -130,8 +130,8 @@ extension ShardCommand {
                 perHour: limit,
                 key: Self.digest(ofName: key)
             )
-        case .refuseMail(let key, let mail):
-            .refuseMail(key: Self.digest(ofName: key), mail)
+        case .rejectEmail(let key, let mail):
+            .rejectEmail(key: Self.digest(ofName: key), mail)
         default: self
         }
     }
@@ -145,5 +145,5 @@ extension ShardCommand {
 
 extension SystemState {
     /// The queue for incoming mails, chats and calls that match no other queue.
-    var defaultQueueFacts: QueueFacts? { queueFacts(settings.defaultQueue) }
+    var defaultQueueRef: QueueRef? { queueRef(settings.defaultQueue) }
 }

@@ -150,7 +150,7 @@ extension ServiceContext {
         of shard: ShardID,
         reply: @escaping @Sendable (Result<[UInt8], ReplicaFailure>) -> Void
     ) throws(ProtoDecodingError) {
-        let query = try ForeignQuery(question)
+        let query = try ForwardedQuery(question)
         if query.query is ReadSecretKeys {
             var writer = ProtoWriter()
             ReadSecretKeys.write(secretKeys.all, to: &writer)

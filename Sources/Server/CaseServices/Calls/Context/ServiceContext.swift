@@ -28,12 +28,12 @@ package final class ServiceContext: Sendable {
     package let isAlive: @Sendable (NodeID) -> Bool
     let readJobs = Atomic(0)
     private let ownDeskURL = Mutex("")
-    let callers = KnownCallers()
+    let callers = CallerCache()
     let budgets = Budgets()
     let visitorLimits = VisitorLimits()
     /// The memory for customers' requests while they arrive: a quarter of that for all connections.
     let customerRequests = ArrivalBudget(bytesMax: 64 << 20, shareBytes: Features.contactBytesMax)
-    let hints = HintBoard()
+    let hints = ChatHintHub()
     let compiledTriggers = CompiledTriggers()
     let articleIndex = ArticleIndex()
     let articleVectors = ArticleVectors()
@@ -83,7 +83,7 @@ package final class ServiceContext: Sendable {
     /// The beginning of the URLs in responses: the public URL, or else this node's own desk. Empty
     /// if there is neither, so that the URLs are paths.
     var siteURL: String {
-        let given = system.machine.state.settings.deskAddress
+        let given = system.machine.state.settings.publicURL
         return given.isEmpty ? ownDeskURL.withLock { $0 } : given
     }
 
@@ -126,7 +126,7 @@ package final class ServiceContext: Sendable {
             )
         }
         return IdempotencyScope(
-            principal: actor.id,
+            user: actor.id,
             method: method,
             key: key.isEmpty ? Hex.encode(Self.randomBytes(16)) : key,
             requestHash: SHA256Digest(hashing: bytes)
@@ -153,25 +153,25 @@ package final class ServiceContext: Sendable {
                 keys: version.state.settings.keyRetention,
                 feed: version.state.settings.feedRetention
             ),
-            mail: version.state.mailFacts,
+            mail: version.state.mailContext,
             clusterVersion: version.state.clusterVersion
         )
         if let target, actor.role.speaksForCompany {
-            command.chat = ChatFacts(
+            command.chat = ChatContext(
                 emailDelay: version.state.settings.chatEmailDelay,
                 hasLeft: hints.hasLeft(target)
             )
         }
         switch action {
         case .escalate(_, .queue(let queue), _):
-            command.escalationQueue = version.state.queueFacts(queue)
+            command.escalationQueue = version.state.queueRef(queue)
         case .create(let new):
             command.shardCount = UInt32(shards.count)
             command.setsPending = new.sendsMessage
         case .note(let text):
             command.named = version.state.people(namedIn: text, by: actor.id)
-        case .scheduleReply: command.setsPending = !keepsOpen
-        case .comment where actor.role.isPerson: command.setsPending = !keepsOpen
+        case .sendLater: command.setsPending = !keepsOpen
+        case .reply where actor.role.isPerson: command.setsPending = !keepsOpen
         default: break
         }
         return command
@@ -193,17 +193,17 @@ struct DirectoryView: DirectoryLookup {
     package let version: SystemMachine.Version
     let presence: NodePresence
 
-    func queueFacts(named name: String) -> QueueFacts? {
+    func queueRef(named name: String) -> QueueRef? {
         name.isEmpty
-            ? version.state.defaultQueueFacts : version.state.queueFacts(QueueID(name))
+            ? version.state.defaultQueueRef : version.state.queueRef(QueueID(name))
     }
 
     func customField(named name: String) -> CustomField? {
         version.state.item(CustomField.self, named: name)
     }
 
-    func agentFacts(named name: String) -> AgentFacts? {
-        var facts = version.state.agentFacts(PrincipalID(name))
+    func agentInfo(named name: String) -> AgentInfo? {
+        var facts = version.state.agentInfo(UserID(name))
         if let id = facts?.id {
             facts?.isAvailable = presence.presence(of: id, version.state) == .available
         }
@@ -213,18 +213,18 @@ struct DirectoryView: DirectoryLookup {
     func hasTeam(named name: String) -> Bool { version.state.team(TeamID(name)) != nil }
 
     func hasRequester(named name: String) -> Bool {
-        version.state.principal(PrincipalID(name))?.role == .requester
+        version.state.user(UserID(name))?.role == .requester
     }
 
-    func details(of requester: PrincipalID) -> (name: String, address: String) {
-        let entry = version.state.principal(requester)
+    func details(of requester: UserID) -> (name: String, address: String) {
+        let entry = version.state.user(requester)
         let address = entry?.contacts.lazy.compactMap { ContactURI.address(in: $0) }.first
         return (entry?.title ?? "", address ?? "")
     }
 
     var countryCode: String { version.state.settings.countryCode }
 
-    func requesterPrincipal(address: String, phone: String) -> PrincipalID? {
+    func requesterUser(address: String, phone: String) -> UserID? {
         version.state.requester(forAddress: address) ?? version.state.requester(forPhone: phone)
     }
 }

@@ -28,7 +28,7 @@ struct PageBudget {
     }
 }
 
-extension CaseEntry {
+extension Entry {
     /// The estimated encoded size: the text fields plus a fixed allowance.
     var pageBytes: Int {
         var bytes = 256 + text.utf8.count + oldValue.utf8.count + newValue.utf8.count
@@ -36,7 +36,7 @@ extension CaseEntry {
         for address in to + cc + bcc { bytes += 8 + address.utf8.count }
         bytes += html.utf8.count + (plainText?.utf8.count ?? 0)
         for file in attachments {
-            bytes += 256 + file.fileName.utf8.count + file.mediaType.utf8.count
+            bytes += 256 + file.fileName.utf8.count + file.contentType.utf8.count
         }
         for pair in interaction { bytes += pair.pageBytes }
         return bytes
@@ -52,13 +52,13 @@ extension CaseRecord {
     /// The estimated encoded size: the text fields plus a fixed allowance.
     var pageBytes: Int {
         var bytes = 2_048 + title.utf8.count + (parkedReason?.utf8.count ?? 0)
-        bytes += requester.name.utf8.count + requester.address.utf8.count
+        bytes += requester.name.utf8.count + requester.email.utf8.count
         for pair in fields + channelInfo {
             bytes += 16 + pair.name.utf8.count + pair.value.utf8.count
         }
         for tag in tags { bytes += 8 + tag.utf8.count }
-        bytes += links.count * 32 + (survey?.text.utf8.count ?? 0)
-        bytes += senders.count * CaseLimits.nameBytesMax + (review?.remarks.utf8.count ?? 0)
+        bytes += links.count * 32 + (satisfactionRating?.text.utf8.count ?? 0)
+        bytes += senders.count * CaseLimits.nameBytesMax + (review?.comment.utf8.count ?? 0)
         bytes += escalation?.reason.utf8.count ?? 0
         if case .external(let party, let reason) = pendingReason {
             bytes += party.utf8.count + reason.utf8.count

@@ -81,8 +81,8 @@ final class TokenSeal: Sendable {
 
     /// Derives the key that encrypts a user's drafts in the browser. It is unique to the user and
     /// the same on every node.
-    func draftKey(of principal: PrincipalID) -> [UInt8] {
-        let person = SHA256Digest(hashing: Array("draft \(principal.rawValue)".utf8))
+    func draftKey(of user: UserID) -> [UInt8] {
+        let person = SHA256Digest(hashing: Array("draft \(user.rawValue)".utf8))
         return SHA256Digest(hashing: key() + person.bytes).bytes
     }
 }

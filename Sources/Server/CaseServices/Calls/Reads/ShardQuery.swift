@@ -113,7 +113,7 @@ extension ShardQuery {
 }
 
 /// A query that came from another node.
-struct ForeignQuery: Sendable {
+struct ForwardedQuery: Sendable {
     let query: any ShardQuery
 
     /// Decodes a query.

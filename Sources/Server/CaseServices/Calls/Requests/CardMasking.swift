@@ -48,17 +48,17 @@ extension ServiceContext {
     func masked(_ request: ExecuteRequest, by actor: Actor) throws(WireError) -> ExecuteRequest {
         switch request.action {
         case .redact?: return request
-        case .comment(let reply)?:
+        case .reply(let reply)?:
             if actor.role.speaksForCompany, !reply.fromCustomer { return request }
-        case .scheduleReply?, .requestInfo?, .forward?, .draft?:
+        case .sendLater?, .requestInfo?, .forward?, .draft?:
             if actor.role.isStaff { return request }
         default: break
         }
         var result = try masked(request)
         switch (result.action, request.action) {
-        case (.proposeSolution(var solution)?, .proposeSolution(let given)?):
+        case (.resolve(var solution)?, .resolve(let given)?):
             if actor.role.isStaff { solution.message = given.message }
-            result.action = .proposeSolution(solution)
+            result.action = .resolve(solution)
         case (.macro(var macro)?, .macro(let given)?):
             (macro.name, macro.text) = (given.name, given.text)
             result.action = .macro(macro)

@@ -7,7 +7,7 @@ extension Case {
     package init(_ record: CaseRecord, forStaff: Bool) {
         // Remove staff-only fields here too, in case the caller has not done so.
         self.init(forStaff ? record : record.redactedForRequester())
-        waitsForCustomer = record.status == .pending && record.pendingReason == .requester
+        waitingOnCustomer = record.status == .pending && record.pendingReason == .requester
         url = (forStaff ? "/desk/mine/" : "/my/") + idText
         if channelInfo.count > 1 { channelInfo = channelInfo.joiningEqualNames }
         chat?.isLive = record.isLiveChat
@@ -17,20 +17,20 @@ extension Case {
             queuedAtMs = 0
             return
         }
-        if record.status == .deleted { dueAtMs = record.eraseAt?.rawValue ?? 0 }
+        if record.status == .deleted { nextTimerAtMs = record.eraseAt?.rawValue ?? 0 }
         title = record.shownTitle
         // Omit the CC recipients. Only the response to `Get` includes them.
-        copies = []
+        cc = []
         let merges =
             record.mergeSources.map { CaseLinkRecord(kind: .mergedFrom, other: $0.id) }
             + (record.mergedInto.map { [CaseLinkRecord(kind: .mergedInto, other: $0)] } ?? [])
         links += merges.map { CaseLink($0) }
-        noAnswer = record.isUnanswered
-        if record.lastMessage?.isCustomers == true { lastMessage?.customers = true }
-        answerDueMs = record.slaDueAt(.answer)?.rawValue ?? 0
-        solutionDueMs = record.slaDueAt(.solution)?.rawValue ?? 0
+        replyTimedOut = record.isUnanswered
+        if record.lastMessage?.fromCustomer == true { lastMessage?.fromCustomer = true }
+        responseDueAtMs = record.slaDueAt(.answer)?.rawValue ?? 0
+        resolutionDueAtMs = record.slaDueAt(.solution)?.rawValue ?? 0
         rankedAtMs = record.rankedAt?.rawValue ?? 0
-        unread = record.isUnread
+        hasUnreadFeedback = record.isUnread
         stage = record.stage
         scheduledReply = record.schedule.map { schedule in
             .with {
@@ -44,9 +44,9 @@ extension Case {
             (callCount, needsCallBack) = (calls.count, record.needsCallBack)
         }
         turn = UInt32(record.turn)
-        helpCalls = record.openAlerts.map { SupervisorAlert($0) }
+        alerts = record.openAlerts.map { SupervisorAlert($0) }
         if case .external(let party, let reason) = record.pendingReason {
-            externalWait = ExternalWait.with {
+            thirdPartyWait = ThirdPartyWait.with {
                 $0.party = party
                 $0.reason = reason
             }
@@ -80,7 +80,7 @@ extension CaseLink {
     package init(_ link: CaseLinkRecord) {
         self.init()
         kind = link.kind
-        caseIDText = link.other.description
+        idText = link.other.description
         entry = link.entry
     }
 
@@ -91,7 +91,7 @@ extension CaseLink {
         }
         return CaseLinkRecord(
             kind: try Check.present(kind, "\(field).kind"),
-            other: try CaseID(field: "\(field).case_id", caseIDText)
+            other: try CaseID(field: "\(field).case_id", idText)
         )
     }
 }
@@ -100,7 +100,7 @@ extension Receipt {
     /// Creates the response to an accepted command.
     package init(_ receipt: CaseReceipt, key: String) {
         self.init(receipt)
-        caseIDText = receipt.id.description
+        idText = receipt.id.description
         idempotencyKey = key
     }
 }

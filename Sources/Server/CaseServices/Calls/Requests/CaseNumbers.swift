@@ -105,7 +105,7 @@ extension ReadNumbers: ShardQuery {
     }
 }
 
-extension CaseEntry {
+extension Entry {
     /// The other case, if the entry links, merges or separates two cases.
     var otherCase: CaseID? {
         guard kind == .field, LinkKind(label: field) != nil else { return nil }

@@ -4,20 +4,20 @@ import Primitives
 /// The directory lookups needed to turn a request into a command.
 package protocol DirectoryLookup {
     /// The queue of this name; the default queue for an empty name; nil if there is none.
-    func queueFacts(named name: String) -> QueueFacts?
+    func queueRef(named name: String) -> QueueRef?
     /// The agent, supervisor or AI agent of this name.
-    func agentFacts(named name: String) -> AgentFacts?
+    func agentInfo(named name: String) -> AgentInfo?
     func hasTeam(named name: String) -> Bool
     /// The definition of the custom field of this name, if there is one.
     func customField(named name: String) -> CustomField?
     /// Returns the requester identified by this mail address or phone number, or nil if neither
     /// identifies one.
-    func requesterPrincipal(address: String, phone: String) -> PrincipalID?
+    func requesterUser(address: String, phone: String) -> UserID?
     /// Whether the directory has a customer of this name.
     func hasRequester(named name: String) -> Bool
     /// Returns a requester's display name and first mail address from the directory. Unknown values
     /// are empty.
-    func details(of requester: PrincipalID) -> (name: String, address: String)
+    func details(of requester: UserID) -> (name: String, address: String)
     /// The country code assumed for national phone numbers, or empty if none is set.
     var countryCode: String { get }
 }
@@ -29,7 +29,7 @@ extension CreateRequest {
         directory: some DirectoryLookup
     ) throws(RequestError) -> NewCase {
         if actor.role == .requester { try requireNothingForStaff() }
-        let facts: QueueFacts = try directory.resolve(queue, "queue")
+        let facts: QueueRef = try directory.resolve(queue, "queue")
         var links: [CaseLinkRecord] = []
         for (position, link) in self.links.enumerated() {
             links.append(try link.model("links[\(position)]"))
@@ -45,7 +45,7 @@ extension CreateRequest {
             tags: try tags.names("tags"),
             fields: try fields.checked("fields", against: directory),
             links: links,
-            asOwner: asOwner,
+            assignToMe: assignToMe,
             sendsMessage: send
         )
         new.externalID = externalID
@@ -74,79 +74,79 @@ extension CreateRequest {
     ) throws(RequestError) -> Requester {
         let requester = requester ?? Requester()
         let name = requester.name
-        let address = try requester.address.emailAddress("requester.address")
+        let address = try requester.email.emailAddress("requester.address")
         let phone = requester.phone.number(directory)
         if actor.role == .requester {
             let known = directory.details(of: actor.id)
             // Anybody can prove an address of their own, and must not make us write to another.
             let proved = ContactURI.address(in: actor.id.rawValue)
             return Requester(
-                principal: actor.id,
+                identity: actor.id,
                 name: name.isEmpty ? known.name : name,
-                address: proved ?? (address.isEmpty ? known.address : address),
+                email: proved ?? (address.isEmpty ? known.address : address),
                 phone: phone
             )
         }
-        if !requester.principal.rawValue.isEmpty {
-            let given = requester.principal.rawValue
+        if !requester.identity.rawValue.isEmpty {
+            let given = requester.identity.rawValue
             let written = ContactURI.normalized(given).flatMap { ContactURI.address(in: $0) }
             return Requester(
-                principal: try principal(given, directory),
+                identity: try user(given, directory),
                 name: name,
-                address: address.isEmpty ? written ?? "" : address,
+                email: address.isEmpty ? written ?? "" : address,
                 phone: phone
             )
         }
-        if let found = directory.requesterPrincipal(address: address, phone: phone) {
+        if let found = directory.requesterUser(address: address, phone: phone) {
             let known = directory.details(of: found)
             return Requester(
-                principal: found,
+                identity: found,
                 name: name.isEmpty ? known.name : name,
-                address: address.isEmpty ? known.address : address,
+                email: address.isEmpty ? known.address : address,
                 phone: phone
             )
         }
         guard let known = [name, address, phone].first(where: { !$0.isEmpty }) else {
-            throw RequestError("requester", "needs a principal, an address, a phone or a name")
+            throw RequestError("requester", "needs a user, an address, a phone or a name")
         }
-        // Mark the requester as unverified. It is impossible to sign in as an unverified principal,
+        // Mark the requester as unverified. It is impossible to sign in as an unverified user,
         // so no customer can read this case.
-        return Requester(principal: .unverified(known), name: name, address: address, phone: phone)
+        return Requester(identity: .unverified(known), name: name, email: address, phone: phone)
     }
 
     /// Returns the identity that a caller names, spelled as intake and sign-in spell it. Otherwise
     /// the customer would never find the case.
-    private func principal(
+    private func user(
         _ given: String,
         _ directory: some DirectoryLookup
-    ) throws(RequestError) -> PrincipalID {
+    ) throws(RequestError) -> UserID {
         if directory.hasRequester(named: given) || given.hasPrefix("unverified:") {
-            return PrincipalID(given)
+            return UserID(given)
         }
         guard let uri = ContactURI.typed(given, countryCode: directory.countryCode) else {
             throw RequestError(
-                "requester.principal",
+                "requester.user",
                 "is no customer in the directory, email address, phone number or visitor:ID"
             )
         }
         let (address, phone) = (ContactURI.address(in: uri) ?? "", uri.hasPrefix("tel:") ? uri : "")
-        return directory.requesterPrincipal(address: address, phone: String(phone.dropFirst(4)))
-            ?? PrincipalID(uri)
+        return directory.requesterUser(address: address, phone: String(phone.dropFirst(4)))
+            ?? UserID(uri)
     }
 }
 
 // Each `resolve` converts a request field to the type that the case action needs, such as a queue
-// name to `QueueFacts`. Generated/Actions.swift calls them.
+// name to `QueueRef`. Generated/Actions.swift calls them.
 extension DirectoryLookup {
-    func resolve(_ name: String, _ field: String) throws(RequestError) -> AgentFacts {
-        guard let facts = agentFacts(named: name) else {
+    func resolve(_ name: String, _ field: String) throws(RequestError) -> AgentInfo {
+        guard let facts = agentInfo(named: name) else {
             throw RequestError(field, "there is no agent of this name")
         }
         return facts
     }
 
-    func resolve(_ name: String, _ field: String) throws(RequestError) -> QueueFacts {
-        guard let facts = queueFacts(named: name) else {
+    func resolve(_ name: String, _ field: String) throws(RequestError) -> QueueRef {
+        guard let facts = queueRef(named: name) else {
             throw RequestError(field, "there is no queue of this name")
         }
         return facts
@@ -157,7 +157,7 @@ extension DirectoryLookup {
         _ field: String
     ) throws(RequestError) -> EscalationTarget {
         switch target {
-        case .queue(let id) where id.rawValue.isEmpty || queueFacts(named: id.rawValue) == nil:
+        case .queue(let id) where id.rawValue.isEmpty || queueRef(named: id.rawValue) == nil:
             throw RequestError("\(field).queue", "there is no queue of this name")
         case .team(let id) where !hasTeam(named: id.rawValue):
             throw RequestError("\(field).team", "there is no team of this name")
@@ -174,8 +174,8 @@ extension Timestamp {
     }
 }
 
-extension TakeAction {
-    /// Converts a request to take a case into `.assignToMe`. The case's previous owner is not part
+extension AssignToMeAction {
+    /// Converts a request to take a case into `.assignToMe`. The case's previous assignee is not part
     /// of the action, but is passed in `CaseCommand.assignment`.
     func action(_ directory: some DirectoryLookup) throws(RequestError) -> CaseAction {
         .assignToMe
@@ -186,15 +186,15 @@ extension ReplyAction {
     func action(_ directory: some DirectoryLookup) throws(RequestError) -> CaseAction {
         var message = CaseMessage(text: try Check.required(text, "comment.text"))
         message.isFromCustomer = fromCustomer
-        return .comment(message)
+        return .reply(message)
     }
 }
 
-extension ScheduleAction {
+extension SendLaterAction {
     func action(_ directory: some DirectoryLookup) throws(RequestError) -> CaseAction {
-        .scheduleReply(
-            text: try Check.required(text, "schedule_reply.text"),
-            sendAt: try Check.present(Timestamp(unlessZero: sendAtMs), "schedule_reply.send_at"),
+        .sendLater(
+            text: try Check.required(text, "send_later.text"),
+            sendAt: try Check.present(Timestamp(unlessZero: sendAtMs), "send_later.send_at"),
             resolves: resolves
         )
     }
@@ -234,12 +234,12 @@ extension CaseLink {
     }
 }
 
-extension Survey {
+extension SatisfactionRating {
     func action(_ directory: some DirectoryLookup) throws(RequestError) -> CaseAction {
         guard (1...5).contains(rating) else {
-            throw RequestError("submit_survey.rating", "must be 1 to 5")
+            throw RequestError("rate.rating", "must be 1 to 5")
         }
-        return .submitSurvey(self)
+        return .rate(self)
     }
 }
 
@@ -248,7 +248,7 @@ extension UpdateAction {
         var update = FieldUpdate(
             title: title,
             requesterName: requesterName,
-            requesterAddress: try requesterAddress?.emailAddress("update.requester_address"),
+            requesterEmail: try requesterEmail?.emailAddress("update.requester_email"),
             requesterPhone: requesterPhone?.number(directory),
             priority: priority,
             fields: try fields.checked("update.fields", against: directory)

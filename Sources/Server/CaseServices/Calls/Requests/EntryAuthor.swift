@@ -33,7 +33,7 @@ extension Author {
         switch event {
         case .created(let new):
             let isOutbound = new.channelInfo.contains(NamedValue("direction", "outbound"))
-            return new.channel == .call && isOutbound ? .system : .customer
+            return new.channel == .phone && isOutbound ? .system : .customer
         case .commentAdded(_, let byThirdParty): return byThirdParty ? .thirdParty : .system
         case .noteAdded: return hasSender ? .thirdParty : .system
         default: return .system
@@ -42,10 +42,10 @@ extension Author {
 
     /// Fills in the details of the case's present customer, whose messages often name no sender.
     mutating func complete(from requester: Requester) {
-        guard type == .customer, id.isEmpty || id == requester.principal.rawValue else { return }
-        id = requester.principal.rawValue
+        guard type == .customer, id.isEmpty || id == requester.identity.rawValue else { return }
+        id = requester.identity.rawValue
         if name.isEmpty { name = requester.name }
-        if email.isEmpty { email = requester.address }
+        if email.isEmpty { email = requester.email }
     }
 }
 
@@ -60,7 +60,7 @@ extension CaseEvent {
     }
 }
 
-extension CaseEntry {
+extension Entry {
     /// Gives each attachment the path of the desk's route that serves it.
     mutating func addAttachmentPaths(in id: CaseID) {
         for index in attachments.indices where !attachments[index].isRedacted {
@@ -80,10 +80,10 @@ extension CaseEntry {
             via = ""
             if author.type == .integration { author.id = "" }
         } else if !via.isEmpty {
-            let title = state.principal(PrincipalID(via))?.title ?? ""
+            let title = state.user(UserID(via))?.title ?? ""
             viaName = title.isEmpty ? via : title
         }
-        guard !author.isExternal, let user = state.principal(PrincipalID(author.id)),
+        guard !author.isExternal, let user = state.user(UserID(author.id)),
             user.role != .requester
         else { return }
         guard reader != .requester else {

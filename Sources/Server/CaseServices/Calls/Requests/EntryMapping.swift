@@ -10,12 +10,12 @@ package struct EntryContext: Sendable {
     package var version: UInt64
     /// The shard's time when the event happened.
     package var at: Timestamp
-    package var actor: PrincipalID
+    package var actor: UserID
     package var role: Role
     /// True if the actor signed in through the link in a mail.
     package var isByLink: Bool
     /// True if only staff may read the entry.
-    package var isStaffOnly: Bool
+    package var isInternal: Bool
     /// True if the original message is stored with the entry.
     package var hasRaw: Bool
 
@@ -23,7 +23,7 @@ package struct EntryContext: Sendable {
         number: UInt64,
         version: UInt64,
         at: Timestamp,
-        actor: PrincipalID,
+        actor: UserID,
         role: Role,
         isByLink: Bool = false,
         isStaffOnly: Bool,
@@ -35,23 +35,23 @@ package struct EntryContext: Sendable {
         self.actor = actor
         self.role = role
         self.isByLink = isByLink
-        self.isStaffOnly = isStaffOnly
+        self.isInternal = isStaffOnly
         self.hasRaw = hasRaw
     }
 }
 
-extension CaseEntry {
+extension Entry {
     /// Converts an event to a history entry. The caller must already have redacted the event for
     /// the reader.
     package init(_ event: CaseEvent, _ context: EntryContext) {
         self.init()
         number = context.number
         version = context.version
-        atMs = context.at.rawValue
+        createdAtMs = context.at.rawValue
         author = Author(event, context)
         role = context.role
-        staffOnly = context.isStaffOnly
-        hasRaw = context.hasRaw
+        self.internal = context.isInternal
+        hasOriginalEmail = context.hasRaw
         isUnverified = event.isUnverified
         fill(event)
     }
@@ -70,7 +70,7 @@ extension CaseEntry {
             set(new.firstMessage)
             if new.channel == .webForm { channel = .webForm }
         case .commentAdded(let message, _):
-            kind = .comment
+            kind = .reply
             set(message)
         case .noteAdded(let text, let interaction):
             kind = .note
@@ -90,12 +90,12 @@ extension CaseEntry {
         case .callChanged(let change):
             set(.interaction, field: "\(change.event)")
             call = PhoneCall(showing: change.call)
-            set(change.interaction ?? Interaction(channel: .call))
+            set(change.interaction ?? Interaction(channel: .phone))
         case .statusChanged(let from, let to, let moving, let reason):
             action = moving.label
             set(.status, text: reason, field: "status", from: from.label, to: to.label)
-        case .ownerChanged(let from, let to, _):
-            set(.assignment, field: "owner", from: from?.rawValue ?? "", to: to?.rawValue ?? "")
+        case .assigneeChanged(let from, let to, _):
+            set(.assignment, field: "assignee", from: from?.rawValue ?? "", to: to?.rawValue ?? "")
         case .queueChanged(let from, let to) where from == to.id:
             set(.assignment, field: "team", to: to.team.rawValue)
         case .queueChanged(let from, let to):
@@ -124,28 +124,28 @@ extension CaseEntry {
         case .mergeReceived(let source):
             set(.field, field: LinkKind.mergedFrom.label, to: "\(source.id)")
         case .mergeUnlinked(let id): set(.field, field: LinkKind.mergedFrom.label, from: "\(id)")
-        case .surveySubmitted(let survey):
-            set(.survey, text: survey.text, field: "rating", to: String(survey.rating))
+        case .rated(let survey):
+            set(.rating, text: survey.text, field: "rating", to: String(survey.rating))
         case .erased(let reason): set(.erased, text: reason)
         case .redacted(let redaction) where redaction.words != nil: set(.redaction, field: "words")
         case .redacted(let redaction):
             kind = .redaction
             (entry, attachment) = (redaction.entry, redaction.attachment)
-        case .serviceLevel(let goal, let isLate):
+        case .sla(let goal, let isLate):
             set(
                 .status,
                 field: "service-level",
                 from: "\(goal)",
                 to: isLate ? "late" : "nearly late"
             )
-        case .calledForHelp(let reason): set(.status, field: "help", to: reason.label)
+        case .supervisorAlerted(let reason): set(.status, field: "help", to: reason.label)
         case .senderMarked(let sender):
-            set(.field, field: "sender", from: sender.address, to: "\(sender.kind)")
+            set(.field, field: "sender", from: sender.email, to: "\(sender.kind)")
         case .reviewed(let review):
-            set(.review, text: review.remarks, field: "mark", to: "\(review.mark)")
+            set(.review, text: review.comment, field: "mark", to: "\(review.rating)")
         case .triggered(let run):
             set(.field, text: run.names.joined(separator: "\n"), field: "triggers")
-        case .helped: set(.status, field: "helped")
+        case .alertDismissed: set(.status, field: "helped")
         case .repliesUnseen(_, let mail):
             set(.delivery, field: mail == nil ? "no-address" : "emailed")
             to = mail.map { [$0.sentTo] } ?? []
@@ -189,7 +189,7 @@ extension CaseEntry {
             let isNextDay = midnight + line.timeOfDay + day / 2 < last
             last = midnight + line.timeOfDay + (isNextDay ? day : 0)
             return .with {
-                $0.atMs = last
+                $0.createdAtMs = last
                 $0.name = line.name
                 $0.role =
                     switch line.speaker {

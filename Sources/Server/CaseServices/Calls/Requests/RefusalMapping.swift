@@ -136,10 +136,10 @@ extension WireError {
                 answer and rate its case: sign in, or ask the centre
                 """
             )
-        case .notOwner(let action):
+        case .notAssignee(let action):
             (
-                Code.permissionDenied, .notOwner, action.label,
-                "\(action.label) is only for the case's owner"
+                Code.permissionDenied, .notAssignee, action.label,
+                "\(action.label) is only for the case's assignee"
             )
         case .notRequester:
             (Code.permissionDenied, .notRequester, "", "this is another requester's case")
@@ -188,19 +188,19 @@ extension WireError {
                 Code.unavailable, .queueClosed, "queue",
                 "queue \(queue) is being removed: try again in a moment"
             )
-        case .ownerAtWork(let owner):
+        case .assigneeActive(let assignee):
             (
-                Code.failedPrecondition, .ownerAtWork, "",
-                "\(owner) has the case and is at work: ask them, or a supervisor"
+                Code.failedPrecondition, .assigneeActive, "",
+                "\(assignee) has the case and is at work: ask them, or a supervisor"
             )
         case .draftsOnly(let queue):
             (
                 Code.permissionDenied, .draftsOnly, "",
-                "AI agents write drafts in queue \(queue), and people send them: see queue set --ai-sends-unseen"
+                "AI agents write drafts in queue \(queue), and people send them: see queue set --ai-auto-reply"
             )
-        case .noWay(let action):
+        case .unreachable(let action):
             (
-                Code.failedPrecondition, .noWay, action.label,
+                Code.failedPrecondition, .unreachable, action.label,
                 "nobody would read it: add the customer's mail address, or call them"
             )
         case .unchanged:

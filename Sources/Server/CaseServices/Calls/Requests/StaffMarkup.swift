@@ -20,13 +20,13 @@ extension CaseAction {
     private var messages: [(field: String, text: String)] {
         switch self {
         case .create(let new): [("message", new.firstMessage.text)]
-        case .comment(let message): [("comment.text", message.text)]
+        case .reply(let message): [("comment.text", message.text)]
         case .note(let text): [("note.text", text)]
         case .forward(_, let text, _): [("forward.text", text)]
-        case .scheduleReply(let text, _, _): [("schedule_reply.text", text)]
+        case .sendLater(let text, _, _): [("send_later.text", text)]
         case .requestInfo(let question): [("request_info.text", question)]
-        case .proposeSolution(let note, let message):
-            [("propose_solution.note", note), ("propose_solution.message", message)]
+        case .resolve(let note, let message):
+            [("resolve.note", note), ("resolve.message", message)]
         default: []
         }
     }

@@ -51,7 +51,7 @@ struct AccessService: Sendable {
         let state = context.system.machine.state
         return .with {
             ($0.company, $0.brand) = (state.companyName, state.brand)
-            $0.emailsLinks = state.linkObstacle == nil
+            $0.emailsLinks = state.linkNotSentReason == nil
             $0.awaitsSetup = state.awaitsSetup
         }
     }
@@ -84,17 +84,17 @@ struct AccessService: Sendable {
     ) throws(WireError) -> FirstAccount {
         let title = try named(request.displayName, "display_name")
         _ = try Self.contact(request.email)
-        var settings = [NamedValue("centre-name", try named(request.company, "company"))]
+        var settings = [NamedValue("company-name", try named(request.company, "company"))]
         if !request.language.isEmpty { settings.append(NamedValue("language", request.language)) }
-        if state.settings.zone == ClusterSettings().zone, !request.zone.isEmpty,
-            let zone = ZoneFiles.rules(named: request.zone)
+        if state.settings.timeZone == ClusterSettings().timeZone, !request.timeZone.isEmpty,
+            let zone = ZoneFiles.rules(named: request.timeZone)
         {
-            settings.append(NamedValue("zone", request.zone))
+            settings.append(NamedValue("zone", request.timeZone))
             settings.append(QueueRules.offsets(of: zone, now: context.clock.now()))
         }
-        let id = PrincipalID(Principal.suggestedName(forEmail: request.email, displayName: title))
+        let id = UserID(User.suggestedName(forEmail: request.email, displayName: title))
         return FirstAccount(
-            account: DirectoryEntry(
+            account: UserRecord(
                 id: id,
                 role: .supervisor,
                 title: title,
@@ -137,11 +137,11 @@ struct AccessService: Sendable {
         }
         guard let token = state.token(ofHash: TokenSecret(text: secret).hash),
             token.isLive(at: now),
-            let owner = state.principal(token.principal)
+            let user = state.user(token.user)
         else { return nil }
         return LinkAccount.with {
-            $0.displayName = owner.title.isEmpty ? owner.name : owner.title
-            $0.email = owner.email
+            $0.displayName = user.title.isEmpty ? user.name : user.title
+            $0.email = user.email
         }
     }
 
@@ -165,7 +165,7 @@ struct AccessService: Sendable {
         let name = Hex.encode(SHA256Digest(hashing: link.encodedBytes).bytes)
         let claim = ShardRequest.claim(
             key: name,
-            channel: PrincipalID("sign-in link"),
+            channel: UserID("sign-in link"),
             contentHash: TokenSecret(text: Self.key(of: request)).hash
         )
         guard case .success = try await context.propose(claim, to: context.shard(counting: name))
@@ -178,7 +178,7 @@ struct AccessService: Sendable {
     @Sendable
     private func invite(_ request: InviteRequest, _ actor: Actor) async throws -> InviteResponse {
         let state = context.system.machine.state
-        guard let person = state.principal(PrincipalID(try named(request.name, "name"))) else {
+        guard let person = state.user(UserID(try named(request.name, "name"))) else {
             throw WireError(SystemRefusal.notFound(field: "name", id: request.name))
         }
         guard [.agent, .supervisor, .reviewer, .admin].contains(person.role) else {
@@ -194,20 +194,20 @@ struct AccessService: Sendable {
             .issueToken(token.signIn(person.id, until: expiresAt)),
             by: actor
         )
-        let desk = state.settings.deskAddress
+        let desk = state.settings.publicURL
         let link = desk.isEmpty ? "" : "\(desk)/signin#\(token.text)"
         var response = InviteResponse.with { $0.expiresAtMs = expiresAt.rawValue }
         if !request.withoutEmail {
-            response.obstacle =
+            response.notSentReason =
                 person.email.isEmpty
-                ? .noAddress
+                ? .noEmail
                 : await emails.send(
-                    .invitation(from: state.principal(actor.id)?.title ?? ""),
+                    .invitation(from: state.user(actor.id)?.title ?? ""),
                     link: link,
                     to: person.email,
                     language: request.language
                 )
-            response.emailed = response.obstacle == nil
+            response.emailed = response.notSentReason == nil
         }
         if !response.emailed { (response.secret, response.link) = (token.text, link) }
         return response

@@ -45,7 +45,7 @@ final class RequestedLinks: Sendable {
     /// - Throws: `tooManyCalls` if `network` has too many customers' requests in progress.
     func start(_ request: RequestLinkRequest, contact: String, from network: String) throws {
         let state = context.system.machine.state
-        guard state.linkObstacle == nil,
+        guard state.linkNotSentReason == nil,
             state.reader(ofEmail: request.email) == nil,
             state.reader(ofEmail: OutgoingMail.ascii(request.email)) == nil
         else { return }
@@ -84,7 +84,7 @@ final class RequestedLinks: Sendable {
             else { return }
             _ = await emails.send(
                 request.forCustomer ? .customerLink : .staffLink,
-                link: context.system.machine.state.settings.deskAddress + link,
+                link: context.system.machine.state.settings.publicURL + link,
                 to: address,
                 language: request.language
             )
@@ -93,7 +93,7 @@ final class RequestedLinks: Sendable {
         }
     }
 
-    private func staffLink(_ person: PrincipalID, _ contact: String) async throws -> String? {
+    private func staffLink(_ person: UserID, _ contact: String) async throws -> String? {
         guard try await admitsInCluster("staff \(contact)", perHour: Self.perAddressPerHour) else {
             return nil
         }
@@ -111,7 +111,7 @@ final class RequestedLinks: Sendable {
         let query = try context.query(ListRequest(), actor)
         let hasCases = try await context.queryAll(CountCases([query])).joined().contains { $0 > 0 }
         // The shared limits come first: an address must be charged only for links that it gets.
-        if !hasCases, state.principal(actor.id) == nil {
+        if !hasCases, state.user(actor.id) == nil {
             guard try await admitsNewcomer(from: network) else { return nil }
         }
         guard try await admitsSpelling(contact, from: network),

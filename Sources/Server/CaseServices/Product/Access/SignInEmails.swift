@@ -26,9 +26,9 @@ struct SignInEmails: Sendable {
         link: String,
         to address: String,
         language: String
-    ) async -> EmailObstacle? {
+    ) async -> NotSentReason? {
         let state = accounts.context.system.machine.state
-        if let obstacle = state.linkObstacle { return obstacle }
+        if let obstacle = state.linkNotSentReason { return obstacle }
         guard var mail = accounts.automaticMail(to: address, mark: "sign-in-") else {
             return .noMailbox
         }

@@ -69,18 +69,18 @@ struct BulkService: Sendable {
             throw WireError.forbidden(actor.role, needs: "a supervisor")
         }
         try await context.catchUpDirectory()
-        guard let agent = context.directory.agentFacts(named: request.assignee) else {
+        guard let agent = context.directory.agentInfo(named: request.assignee) else {
             throw WireError.invalid("assignee", "there is no agent of this name")
         }
-        let colleague = context.directory.agentFacts(named: request.to)
+        let colleague = context.directory.agentInfo(named: request.to)
         guard request.to.isEmpty || colleague?.role.isPerson == true else {
             throw WireError.invalid("to", "there is no agent of this name")
         }
         guard colleague?.id != agent.id else { throw WireError.invalid("to", "has the cases now") }
         var query = ListRequest()
-        query.owner = agent.id.rawValue
+        query.assignee = agent.id.rawValue
         query.statuses = [.assigned, .open, .parked, .pending]
-        (query.order, query.pageSize) = (.created, Self.reassignedMax)
+        (query.order, query.pageSize) = (.oldest, Self.reassignedMax)
         query.pageToken = request.pageToken
         let list = ListService(cases: cases).list
         // A bad token must be refused before the agent is set to away.
@@ -243,13 +243,13 @@ extension BulkRequest.Action {
     /// The same action on one case.
     fileprivate var single: ExecuteRequest.Action {
         switch self {
-        case .reply(let body): .comment(.with { $0.text = body.text })
+        case .reply(let body): .reply(.with { $0.text = body.text })
         case .macro(let body): .macro(body)
         case .note(let body): .note(body)
         case .update(let body): .update(body)
         case .assign(let body): .assign(body)
-        case .assignToMe: .assignToMe(TakeAction())
-        case .resolve(let body): .proposeSolution(body)
+        case .assignToMe: .assignToMe(AssignToMeAction())
+        case .resolve(let body): .resolve(body)
         case .close(let body): .close(body)
         case .markSpam(let body): .markSpam(body)
         case .delete(let body): .delete(body)
@@ -262,7 +262,7 @@ extension CaseAction {
     /// True if the action answers or ends a case, which must not happen over an unread message.
     fileprivate var needsReading: Bool {
         switch self {
-        case .comment, .requestInfo, .proposeSolution, .close, .markSpam, .delete: true
+        case .reply, .requestInfo, .resolve, .close, .markSpam, .delete: true
         default: false
         }
     }

@@ -23,7 +23,7 @@ protocol CaseRead: ShardQuery where Answer: CallMessage {
     /// Adds directory data, which shards do not have, to the response.
     static func finish(_ answer: inout Answer, for reader: Role, _ context: ServiceContext)
     /// Adds what this node has heard of a live chat to the response for staff.
-    static func add(_ hints: HintBoard, to answer: inout Answer)
+    static func add(_ hints: ChatHintHub, to answer: inout Answer)
     /// Returns the other cases that the response names. Their own shards know their numbers.
     static func otherCases(in answer: Answer) -> [CaseID]
     /// Adds the numbers of `otherCases` to the response.
@@ -35,7 +35,7 @@ protocol CaseRead: ShardQuery where Answer: CallMessage {
 
 extension CaseRead {
     static func finish(_ answer: inout Answer, for reader: Role, _ context: ServiceContext) {}
-    static func add(_ hints: HintBoard, to answer: inout Answer) {}
+    static func add(_ hints: ChatHintHub, to answer: inout Answer) {}
     static func otherCases(in answer: Answer) -> [CaseID] { [] }
     static func add(numbers: [CaseID: CaseNumber], to answer: inout Answer) {}
     static func mergedCase(in answer: Answer) -> CaseID? { nil }
@@ -44,7 +44,7 @@ extension CaseRead {
 
 /// All single-case queries that clients can call.
 let caseReads: [any CaseRead.Type] = [
-    GetCase.self, GetHistory.self, VerifyCase.self, GetRawMessage.self, GetFile.self,
+    GetCase.self, GetHistory.self, VerifyCase.self, GetOriginalEmail.self, GetAttachment.self,
 ]
 
 /// A request about one case.
@@ -53,9 +53,9 @@ protocol CaseRequest: CallMessage {
 }
 
 extension GetRequest: CaseRequest {}
-extension HistoryRequest: CaseRequest {}
-extension VerifyRequest: CaseRequest {}
-extension GetRawRequest: CaseRequest {}
+extension ListEntriesRequest: CaseRequest {}
+extension VerifyCaseAuditLogRequest: CaseRequest {}
+extension GetOriginalEmailRequest: CaseRequest {}
 
 extension CaseRead {
     func read(_ shard: ShardReader) throws -> Answer {
@@ -81,7 +81,7 @@ extension GetCase: CaseRead {
     private func needsTables(_ record: CaseRecord) -> Bool {
         caller.role != .requester
             && (record.draftEntry > 0 || record.schedule != nil || record.undelivered > 0
-                || !record.copies.isEmpty)
+                || !record.cc.isEmpty)
     }
 
     private func answer(about record: CaseRecord) -> Case {
@@ -89,13 +89,13 @@ extension GetCase: CaseRead {
         let open = CaseMachine.actions(openTo: caller, on: record)
         answer.actions = open.filter { ExecuteRequest.actionNames.contains($0) }.map(\.label)
         // These two actions of `Execute` stand for others.
-        if open.contains(.proposeSolution) { answer.actions.append("no_reply_needed") }
+        if open.contains(.resolve) { answer.actions.append("no_reply_needed") }
         if open.contains(.addTag) { answer.actions.append("macro") }
-        answer.chat?.hasAddress = record.mailAddress != nil
+        answer.chat?.hasEmail = record.mailAddress != nil
         guard caller.role != .requester else { return answer }
-        answer.answersTo = record.mailAddress ?? ""
-        answer.copies = record.copies.filter { ContactURI.mail($0) != nil }
-        answer.noWay = record.status.isLive && !record.reachesCustomer
+        answer.replyTo = record.mailAddress ?? ""
+        answer.cc = record.cc.filter { ContactURI.mail($0) != nil }
+        answer.unreachable = record.status.isLive && !record.reachesCustomer
         return answer
     }
 
@@ -106,13 +106,13 @@ extension GetCase: CaseRead {
         if caller.role != .aiAgent, let entry = try shard.scheduledEntry(of: record),
             case .replyScheduled(let reply) = entry.event
         {
-            answer.scheduledReply?.message = CaseEntry(entry)
+            answer.scheduledReply?.message = Entry(entry)
             answer.scheduledReply?.message?.addAttachmentPaths(in: record.id)
             answer.scheduledReply?.resolves = reply.resolves
             answer.scheduledReply?.keepOpen = !reply.resolves && !reply.setsPending
         }
-        guard record.undelivered > 0 || !record.copies.isEmpty else { return answer }
-        answer.deliveries = try shard.deliveries(of: record.id).map { PendingDelivery($0) }
+        guard record.undelivered > 0 || !record.cc.isEmpty else { return answer }
+        answer.deliveries = try shard.deliveries(of: record.id).map { Delivery($0) }
         return answer
     }
 
@@ -123,18 +123,18 @@ extension GetCase: CaseRead {
         guard let entry = found.first, case .drafted(let text) = entry.event else { return nil }
         return .with {
             $0.text = text
-            $0.by = entry.by.rawValue
-            $0.atMs = entry.at.rawValue
+            $0.author = entry.by.rawValue
+            $0.createdAtMs = entry.at.rawValue
         }
     }
 }
 
 extension GetCase {
-    static func otherCases(in answer: Case) -> [CaseID] { answer.links.map(\.caseID) }
+    static func otherCases(in answer: Case) -> [CaseID] { answer.links.map(\.id) }
 
     static func add(numbers: [CaseID: CaseNumber], to answer: inout Case) {
         for (index, link) in answer.links.enumerated() {
-            answer.links[index].number = numbers[link.caseID] ?? .zero
+            answer.links[index].number = numbers[link.id] ?? .zero
         }
     }
 
@@ -144,19 +144,19 @@ extension GetCase {
 
     static func add(onward link: CaseLink, to answer: inout Case) { answer.links.append(link) }
 
-    static func add(_ hints: HintBoard, to answer: inout Case) {
+    static func add(_ hints: ChatHintHub, to answer: inout Case) {
         guard answer.chat?.isLive == true, let id = CaseID(answer.idText) else { return }
         answer.chat?.hasLeft = hints.hasLeft(id)
     }
 
     static func finish(_ answer: inout Case, for reader: Role, _ context: ServiceContext) {
         let state = context.system.machine.state
-        if state.mailFacts == nil, !answer.isSample {
-            (answer.answersTo, answer.copies) = ("", [])
+        if state.mailContext == nil, !answer.isSample {
+            (answer.replyTo, answer.cc) = ("", [])
             answer.actions.removeAll { $0 == ActionName.forward.label }
         }
         if !state.settings.asksSatisfaction {
-            answer.actions.removeAll { $0 == ActionName.submitSurvey.label }
+            answer.actions.removeAll { $0 == ActionName.rate.label }
         }
         answer.finish(context)
         answer.scheduledReply?.message?.finish(for: reader, context)
@@ -164,24 +164,24 @@ extension GetCase {
 }
 
 extension Case {
-    /// Completes the URL, and fills in the display names of the owner and, if the author is staff,
+    /// Completes the URL, and fills in the display names of the assignee and, if the author is staff,
     /// of the last message's author.
     mutating func finish(_ context: ServiceContext) {
         let state = context.system.machine.state
         url = context.siteURL + url
         // Only the copy for staff has a stage.
-        if stage != nil { ownerName = state.principal(PrincipalID(owner))?.title ?? owner }
-        guard let last = lastMessage, !last.customers else { return }
-        lastMessage?.fromName = state.principal(PrincipalID(last.from))?.title ?? ""
+        if stage != nil { assigneeName = state.user(UserID(assignee))?.title ?? assignee }
+        guard let last = lastMessage, !last.fromCustomer else { return }
+        lastMessage?.fromName = state.user(UserID(last.from))?.title ?? ""
     }
 }
 
 extension GetHistory {
-    static func otherCases(in answer: HistoryResponse) -> [CaseID] {
+    static func otherCases(in answer: ListEntriesResponse) -> [CaseID] {
         answer.entries.compactMap(\.otherCase)
     }
 
-    static func add(numbers: [CaseID: CaseNumber], to answer: inout HistoryResponse) {
+    static func add(numbers: [CaseID: CaseNumber], to answer: inout ListEntriesResponse) {
         for (index, entry) in answer.entries.enumerated() {
             guard let other = entry.otherCase else { continue }
             answer.entries[index].otherNumber = numbers[other] ?? .zero
@@ -189,7 +189,7 @@ extension GetHistory {
     }
 
     static func finish(
-        _ answer: inout HistoryResponse,
+        _ answer: inout ListEntriesResponse,
         for reader: Role,
         _ context: ServiceContext
     ) {
@@ -198,9 +198,9 @@ extension GetHistory {
 }
 
 extension GetHistory: CaseRead {
-    typealias Answer = HistoryResponse
+    typealias Answer = ListEntriesResponse
 
-    static let method = CasesMethods.history
+    static let method = CasesMethods.listEntries
 
     private var includesStaff: Bool {
         #if CASECLUSTER_FAULTS
@@ -209,7 +209,7 @@ extension GetHistory: CaseRead {
         return caller.role != .requester
     }
 
-    func answer(about record: CaseRecord, in shard: ShardReader) throws -> HistoryResponse {
+    func answer(about record: CaseRecord, in shard: ShardReader) throws -> ListEntriesResponse {
         let paging = try Paging(
             "entries \(record.id)",
             size: request.pageSize,
@@ -218,7 +218,7 @@ extension GetHistory: CaseRead {
         )
         let size = paging.size
         var page = PageBudget(itemsMax: size)
-        var response = HistoryResponse()
+        var response = ListEntriesResponse()
         var after = max(request.afterEntry, try paging.numbers(1)?[0] ?? 0)
         // A stranger may be reading, and staff may have filled in a real customer's details.
         let knowsCustomer = caller.role != .requester || !record.isUnverified
@@ -242,7 +242,7 @@ extension GetHistory: CaseRead {
                     (entry.to, entry.cc) = ([], [])
                 }
                 if event.number <= record.publicAfter {
-                    entry.staffOnly = true
+                    entry.internal = true
                 } else if knowsCustomer {
                     entry.author.complete(from: record.requester)
                 }
@@ -265,13 +265,13 @@ extension GetHistory: CaseRead {
         _ event: HistoryEntry,
         of id: CaseID,
         in shard: ShardReader
-    ) throws -> CaseEntry {
-        var entry = CaseEntry(event)
+    ) throws -> Entry {
+        var entry = Entry(event)
         entry.addAttachmentPaths(in: id)
         if let usual = event.usualText {
             entry.setText(usual, customerLanguage: try shard.language(of: id))
         }
-        if request.wholeTexts, entry.isFolded {
+        if request.includeQuoted, entry.isFolded {
             entry.unfold(to: event.event.interaction?.fullText ?? "")
         }
         return entry
@@ -279,26 +279,30 @@ extension GetHistory: CaseRead {
 }
 
 extension VerifyCase: CaseRead {
-    typealias Answer = VerifyResponse
+    typealias Answer = VerifyCaseAuditLogResponse
 
-    static let method = CasesMethods.verify
+    static let method = CasesMethods.verifyAuditLog
 
-    func answer(about record: CaseRecord, in shard: ShardReader) throws -> VerifyResponse {
+    func answer(
+        about record: CaseRecord,
+        in shard: ShardReader
+    ) throws -> VerifyCaseAuditLogResponse {
         guard caller.role != .requester else {
             throw WireError.forbidden(caller.role, needs: "staff")
         }
         guard let verdict = try shard.verify(record.id) else { throw WireError.notFound }
-        return VerifyResponse(verdict, of: record)
+        return VerifyCaseAuditLogResponse(verdict, of: record)
     }
 }
 
-extension GetRawMessage: CaseRead {
-    typealias Answer = GetRawResponse
+extension GetOriginalEmail: CaseRead {
+    typealias Answer = GetOriginalEmailResponse
 
-    static let method = CasesMethods.getRaw
+    static let method = CasesMethods.getOriginalEmail
     static let readsFile = true
 
-    func answer(about record: CaseRecord, in shard: ShardReader) throws -> GetRawResponse {
+    func answer(about record: CaseRecord, in shard: ShardReader) throws -> GetOriginalEmailResponse
+    {
         let bytes = try shard.original(
             of: record.id,
             entry: request.entry,
@@ -312,7 +316,7 @@ extension GetRawMessage: CaseRead {
                 message: "this entry has no raw message"
             )
         }
-        return GetRawResponse.with { $0.raw = .init(bytes) }
+        return GetOriginalEmailResponse.with { $0.content = .init(bytes) }
     }
 }
 

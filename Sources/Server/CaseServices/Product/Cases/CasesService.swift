@@ -19,7 +19,7 @@ struct CasesService: Sendable {
     func register(in router: inout RPCRouter) {
         router.unary(CasesMethods.create, calling: create)
         router.unary(CasesMethods.execute, calling: execute)
-        router.unary(CasesMethods.look, calling: viewers)
+        router.unary(CasesMethods.view, calling: viewers)
         for query in caseReads { read(query, in: &router) }
     }
 
@@ -37,14 +37,14 @@ struct CasesService: Sendable {
                 new = try request.newCase(by: actor, directory: context.directory)
             } catch { throw WireError(error) }
             let scope = try context.scope(actor, CasesMethods.create.path, request)
-            guard request.send || request.copyTo.isEmpty else {
-                throw WireError.invalid("copy_to", "needs a message that is sent")
+            guard request.send || request.cc.isEmpty else {
+                throw WireError.invalid("cc", "needs a message that is sent")
             }
-            if request.send { try requireOutside([new.requester.address], "requester.address") }
-            let copies = try copies(to: request.copyTo, bcc: request.bcc)
+            if request.send { try requireOutside([new.requester.email], "requester.address") }
+            let copies = try copies(to: request.cc, bcc: request.bcc)
             let shard = context.shard(of: scope)
             try context.follow(shard, reply.context)
-            let files = try context.files(request.files, of: actor, in: shard)
+            let files = try context.files(request.attachments, of: actor, in: shard)
             try CaseAction.create(new).requireImages(among: files, by: actor)
             guard actor.role != .integration else {
                 guard !request.send, request.bcc.isEmpty else {
@@ -56,7 +56,7 @@ struct CasesService: Sendable {
             }
             context.runTriggers(on: new, keeping: request.chosenValues(by: actor)) { new, _ in
                 var command = context.command(actor, target: nil, action: .create(new))
-                (command.copies, command.files) = (copies, files)
+                (command.copies, command.attachments) = (copies, files)
                 create(command, for: new.requester, scope, shard, reply)
             }
         }
@@ -65,7 +65,7 @@ struct CasesService: Sendable {
     /// Creates the case whose first message an integration hands in for the customer.
     private func relay(
         _ new: NewCase,
-        _ chosen: ChosenValues,
+        _ chosen: ExplicitValues,
         _ files: [Attachment],
         by actor: Actor,
         _ scope: IdempotencyScope,
@@ -74,7 +74,7 @@ struct CasesService: Sendable {
         Task {
             let received = await context.receive(new, keeping: chosen, scope)
             var command = context.command(actor, target: nil, action: .create(received))
-            command.files = files
+            command.attachments = files
             create(command, for: new.requester, scope, context.shard(of: scope), reply)
         }
     }
@@ -140,16 +140,16 @@ struct CasesService: Sendable {
             if case .redact(let redact)? = request.action, !redact.words.isEmpty {
                 return RedactionService(cases: self).redact(redact.words, command, scope, reply)
             }
-            command.copies = try copies(to: request.copyTo, bcc: request.bcc)
-            guard !action.isFromCustomer || request.copyTo.isEmpty else {
-                throw WireError.invalid("copy_to", "needs a message that is sent")
+            command.copies = try copies(to: request.cc, bcc: request.bcc)
+            guard !action.isFromCustomer || request.cc.isEmpty else {
+                throw WireError.invalid("cc", "needs a message that is sent")
             }
-            command.copies.removed = request.without
+            command.copies.removed = request.removeCc
             if actor.role.isStaff {
                 command.articles = request.articles.map(context.titled)
                 command.handOver = request.handOver
             }
-            command.copies.isExact = request.onlyCopyTo
+            command.copies.isExact = request.replaceCc
             if case .forward(let address, _, _) = action,
                 context.system.machine.state.isOwn(address: address)
             {
@@ -159,20 +159,20 @@ struct CasesService: Sendable {
                 )
             }
             if actor.isVisitor, case .update(let update) = action {
-                try requireOutside([update.requesterAddress ?? ""], "update.requester_address")
+                try requireOutside([update.requesterEmail ?? ""], "update.requester_email")
             }
             if case .markSender(let sender) = action { try check(sender) }
             if case .assignToMe(let take)? = request.action, !take.from.isEmpty {
                 // `isThere: true` is a placeholder. The coordinator replaces it with the case
-                // owner's actual presence.
-                let owner = OwnerFacts(id: PrincipalID(take.from), isThere: true)
-                command.assignment = AssignmentFacts(owner: owner)
+                // assignee's actual presence.
+                let assignee = AssigneeInfo(id: UserID(take.from), isThere: true)
+                command.assignment = AssignmentContext(assignee: assignee)
             }
-            command.files = try context.files(request.files, of: actor, in: shard)
-            try action.requireImages(among: command.files, by: actor)
+            command.attachments = try context.files(request.attachments, of: actor, in: shard)
+            try action.requireImages(among: command.attachments, by: actor)
             if actor.isVisitor { try context.admitVisitors(&command) }
             if command.hasPlaceholders { return finish(macro: command, scope, shard, reply) }
-            guard actor.isVisitor, action.name == .comment else {
+            guard actor.isVisitor, action.name == .reply else {
                 return finish(command, scope, shard, reply)
             }
             finish(line: command, of: id, scope, shard, reply)
@@ -214,7 +214,7 @@ struct CasesService: Sendable {
     }
 
     private func copies(to copyTo: [String], bcc: [String]) throws(WireError) -> CopyChoice {
-        for (field, addresses) in [("copy_to", copyTo), ("bcc", bcc)] {
+        for (field, addresses) in [("cc", copyTo), ("bcc", bcc)] {
             for (position, address) in addresses.enumerated() {
                 try requireOutside([address], "\(field)[\(position)]")
             }
@@ -234,11 +234,11 @@ struct CasesService: Sendable {
     /// registered customer. A shard cannot check this, because it does not have the user directory.
     private func check(_ sender: Sender) throws(WireError) {
         let state = context.system.machine.state
-        guard sender.kind == .other || !state.isOwn(address: sender.address) else {
+        guard sender.kind == .other || !state.isOwn(address: sender.email) else {
             throw .invalid("mark_sender.address", "is an address of the centre")
         }
-        guard sender.kind == .customer, let holder = state.requester(forAddress: sender.address),
-            state.principal(holder) != nil
+        guard sender.kind == .customer, let holder = state.requester(forAddress: sender.email),
+            state.user(holder) != nil
         else { return }
         throw WireError(
             code: WireError.Code.alreadyExists,
@@ -262,7 +262,7 @@ struct CasesService: Sendable {
         }
         if let merger = CaseMerger(command, scope) { return context.run(merger, reply: answer) }
         if case .update(let update) = command.action, command.actor.role.keepsProfiles,
-            update.requesterAddress != nil || update.requesterPhone != nil, let id = command.target
+            update.requesterEmail != nil || update.requesterPhone != nil, let id = command.target
         {
             return propose(command, scope, shard, reply) { [context] in
                 try await CustomerService(context: context)
@@ -293,7 +293,7 @@ struct CasesService: Sendable {
     /// Records that the caller is viewing a case, and returns the other viewers. Only staff with
     /// access to the case may call it.
     @Sendable
-    private func viewers(_ request: GetRequest, _ reply: MessageReply<LookersResponse>) {
+    private func viewers(_ request: GetRequest, _ reply: MessageReply<Viewers>) {
         context.answering(reply) { actor throws(WireError) in
             guard actor.role.isStaff else { throw .forbidden(actor.role, needs: "staff") }
             let (id, shard) = try locate(request.caseIDText)

@@ -64,10 +64,10 @@ extension ServiceContext {
         var profileName = ""
         // An AI agent may not read profiles.
         if reply.namesCustomer, actor.role != .aiAgent {
-            let known = try await profiles(of: [record.requester.principal])
+            let known = try await profiles(of: [record.requester.identity])
             profileName = known.first?.details.name ?? ""
         }
-        let title = system.machine.state.principal(actor.id)?.title ?? ""
+        let title = system.machine.state.user(actor.id)?.title ?? ""
         var filled = command
         filled.action.replyText = reply.text(
             customer: Greeting(of: Case(record, forStaff: true), profileName: profileName),
@@ -90,17 +90,17 @@ extension CaseAction {
     fileprivate var replyText: String {
         get {
             switch self {
-            case .comment(let message): message.text
-            case .requestInfo(let text), .proposeSolution(_, let text): text
+            case .reply(let message): message.text
+            case .requestInfo(let text), .resolve(_, let text): text
             default: ""
             }
         }
         set {
             switch self {
-            case .comment: self = .comment(CaseMessage(text: newValue))
+            case .reply: self = .reply(CaseMessage(text: newValue))
             case .requestInfo: self = .requestInfo(question: newValue)
-            case .proposeSolution(let note, _):
-                self = .proposeSolution(note: note, message: newValue)
+            case .resolve(let note, _):
+                self = .resolve(note: note, message: newValue)
             default: break
             }
         }
@@ -109,7 +109,7 @@ extension CaseAction {
 
 extension NoReplyNeededAction {
     func action(_ directory: some DirectoryLookup) throws(RequestError) -> CaseAction {
-        .proposeSolution(note: "", message: "")
+        .resolve(note: "", message: "")
     }
 }
 
@@ -122,13 +122,13 @@ extension MacroAction {
             guard queue.isEmpty else {
                 throw RequestError("macro.queue", "can't go with the status resolved")
             }
-            return .proposeSolution(note: "", message: text)
+            return .resolve(note: "", message: text)
         case .some: throw RequestError("macro.status", "must be pending or resolved")
         case .none:
             guard self != MacroAction() else {
                 throw RequestError("macro", "needs a name, a text or a step")
             }
-            return text.isEmpty ? .update(FieldUpdate()) : .comment(CaseMessage(text: text))
+            return text.isEmpty ? .update(FieldUpdate()) : .reply(CaseMessage(text: text))
         }
     }
 
@@ -158,7 +158,7 @@ extension UpdateAction {
         var changes = try CaseChanges("update", addTags, removeTags, queue: queue, directory)
         if let assignee, !assignee.isEmpty {
             let name = assignee == "me" ? actor.id.rawValue : assignee
-            let agent: AgentFacts = try directory.resolve(name, "update.assignee")
+            let agent: AgentInfo = try directory.resolve(name, "update.assignee")
             changes.assignee = agent
         }
         changes.unassigns = assignee?.isEmpty == true
@@ -182,7 +182,7 @@ extension CaseChanges {
             throw RequestError("\(action).remove_tags[\(position)]", "is also in add_tags")
         }
         guard !name.isEmpty else { return }
-        let found: QueueFacts = try directory.resolve(name, "\(action).queue")
+        let found: QueueRef = try directory.resolve(name, "\(action).queue")
         queue = found
     }
 }
@@ -202,8 +202,8 @@ extension WireError {
         case (.transferToQueue?, _), (_, "queue"):
             part = changes.queue == nil ? "assignee" : "queue"
         case (.reassign?, _), (.transferToAgent?, _), (_, "agent"): part = "assignee"
-        case (.requestInfo?, _), (.proposeSolution?, _): part = "status"
-        case (.comment?, _), (_, "question"), (_, "message"): part = "text"
+        case (.requestInfo?, _), (.resolve?, _): part = "status"
+        case (.reply?, _), (_, "question"), (_, "message"): part = "text"
         default: return self
         }
         return naming((changes.isMacro ? "macro." : "update.") + part)

@@ -30,8 +30,8 @@ struct DeskService: Sendable {
                 guard bytes.count > PageBudget.bytesMax else { return reply.call.complete(bytes) }
                 reply.complete(
                     .with {
-                        ($0.counts, $0.waiting, $0.viewers) = (
-                            page.counts, page.waiting, page.viewers
+                        ($0.counts, $0.unassigned, $0.viewers) = (
+                            page.counts, page.unassigned, page.viewers
                         )
                         ($0.opened, $0.views) = (page.opened, page.views)
                     }
@@ -54,7 +54,7 @@ struct DeskService: Sendable {
         }
         let state = context.system.machine.state
         let isSupervisor = actor.role == .supervisor
-        let teams = state.principal(actor.id)?.teams ?? []
+        let teams = state.user(actor.id)?.teams ?? []
         let queues = state.queues.filter { isSupervisor || teams.contains($0.team) }.prefix(
             Self.queuesMax
         ).map(\.id.rawValue)
@@ -67,23 +67,24 @@ struct DeskService: Sendable {
         page.views = try await views
         page.lists = try await first + second
         page.counts = Array(try await counts.prefix(request.counts.count))
-        page.waiting = zip(queues, try await counts.dropFirst(request.counts.count)).map { pair in
+        page.unassigned = zip(queues, try await counts.dropFirst(request.counts.count)).map {
+            pair in
             .with { ($0.queue, $0.count) = pair }
         }
         page.queues = try ItemPage(firstOf: DirectoryMethods.listQueues.path)
             .items(WorkQueue.self, of: state, into: \.queues)
         page.hasTargets = state.queues.contains { !state.rules(of: $0).service.levels.isEmpty }
-        if request.principals, request.isUpdate {
-            let names = page.names.union(request.lists.map(\.owner))
-            page.principals.principals = directory.principals(state, named: names)
-        } else if request.principals {
-            let people = try ItemPage(firstOf: DirectoryMethods.listPrincipals.path)
-            page.principals = directory.principals(state, people, actor)
+        if request.users, request.isUpdate {
+            let names = page.names.union(request.lists.map(\.assignee))
+            page.users.users = directory.users(state, named: names)
+        } else if request.users {
+            let people = try ItemPage(firstOf: DirectoryMethods.listUsers.path)
+            page.users = directory.users(state, people, actor)
         }
         if page.opened != nil {
             if !request.isUpdate {
                 page.replies = try ItemPage(firstOf: DirectoryMethods.listSavedReplies.path)
-                    .items(SavedReply.self, of: state, into: \.replies)
+                    .items(SavedReply.self, of: state, into: \.savedReplies)
             }
             page.fields = state.all(CustomField.self).sorted { $0.sortKey < $1.sortKey }
             page.aids = .with {
@@ -147,7 +148,7 @@ struct DeskService: Sendable {
             cases.handler(GetCase.self),
             .with { $0.caseIDText = request.caseIDText }
         )
-        let entries = HistoryRequest.with {
+        let entries = ListEntriesRequest.with {
             $0.caseIDText = record.idText
             let older = record.entryCount - min(record.entryCount, request.entries)
             $0.afterEntry = max(older, min(request.afterEntry, record.entryCount))
@@ -170,7 +171,7 @@ struct DeskService: Sendable {
         by actor: Actor
     ) async throws {
         // An erased case has no customer.
-        let identity = record.requester.principal
+        let identity = record.requester.identity
         guard !identity.rawValue.isEmpty else { return }
         let customers = CustomerService(context: context)
         let found = try await customers.page(of: identity, .with { $0.pageSize = count }, by: actor)
@@ -202,7 +203,9 @@ extension DeskResponse {
     fileprivate var names: Set<String> {
         guard let record = opened else { return [] }
         var names = Set(viewers)
-        names.formUnion([record.owner, record.draft?.by ?? "", record.scheduledReply?.author ?? ""])
+        names.formUnion([
+            record.assignee, record.draft?.author ?? "", record.scheduledReply?.author ?? "",
+        ])
         for entry in history.entries {
             names.formUnion([entry.author.id, entry.oldValue, entry.newValue])
             names.formUnion([entry.call?.agent ?? "", entry.detail("agent") ?? ""])

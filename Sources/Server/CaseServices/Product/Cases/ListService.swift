@@ -87,7 +87,7 @@ struct ListService: Sendable {
                     $0.incomplete = page.isIncomplete
                     guard let next = page.next else { return }
                     $0.nextPageToken = Self.token(next, query.sort)
-                    if query.sort == .liveFirst { $0.reach = ListReach(next) }
+                    if query.sort == .activeFirst { $0.searchProgress = SearchProgress(next) }
                 },
                 metadata: consistency.guidance
             )
@@ -197,11 +197,11 @@ struct ListService: Sendable {
 }
 
 extension ListRequest {
-    /// True if the request is for a work list, such as the cases of a queue, team or owner, and not
+    /// True if the request is for a work list, such as the cases of a queue, team or assignee, and not
     /// a search by text or customer.
     fileprivate var isOfWork: Bool {
-        let isNarrowed = !queue.isEmpty || !team.isEmpty || !owner.isEmpty
-        return words.isEmpty && requester.isEmpty && externalID.isEmpty
+        let isNarrowed = !queue.isEmpty || !team.isEmpty || !assignee.isEmpty
+        return query.isEmpty && requester.isEmpty && externalID.isEmpty
             && (isNarrowed || order == .queue || order == .due || order == .work)
     }
 }
@@ -214,7 +214,7 @@ extension Case {
     }
 }
 
-extension ListReach {
+extension SearchProgress {
     init(_ cursor: CaseSortKey) {
         self.init()
         let reach = cursor.reach
@@ -229,8 +229,8 @@ extension ServiceContext {
         var query = CaseQuery(scope: actor)
         (query.statuses, query.priorities) = (request.statuses, request.priorities)
         query.channel = request.channel
-        if request.changedSinceMs != 0 {
-            query.updatedSince = Timestamp(rawValue: request.changedSinceMs)
+        if request.updatedSinceMs != 0 {
+            query.updatedSince = Timestamp(rawValue: request.updatedSinceMs)
         }
         guard request.pageSize <= CasesService.pageMax else {
             throw .invalid("page_size", "must be at most \(CasesService.pageMax)")
@@ -243,12 +243,12 @@ extension ServiceContext {
         } catch { throw WireError(error) }
         switch request.order {
         case nil:
-            let isSearch = !(request.words + request.requester).isEmpty
-            query.sort = isSearch ? .liveFirst : .createdDescending
-        case .createdDescending: query.sort = .createdDescending
-        case .liveFirst: query.sort = .liveFirst
-        case .created: query.sort = .created
-        case .changedDescending: query.sort = .updatedDescending
+            let isSearch = !(request.query + request.requester).isEmpty
+            query.sort = isSearch ? .activeFirst : .createdDescending
+        case .newest: query.sort = .createdDescending
+        case .activeFirst: query.sort = .activeFirst
+        case .oldest: query.sort = .created
+        case .updated: query.sort = .updatedDescending
         case .work:
             guard actor.role != .requester else {
                 throw WireError.invalid("order", "is for staff: a case's stage is internal")
@@ -302,30 +302,30 @@ extension ServiceContext {
             try require(state.team(id) != nil, "team", request.team)
             query.team = id
         }
-        if !request.owner.isEmpty {
-            let id = request.owner == "me" ? actor.id : PrincipalID(request.owner)
-            try require(state.hasKnown(id) || id == .assistant, "owner", request.owner)
-            query.owner = id
+        if !request.assignee.isEmpty {
+            let id = request.assignee == "me" ? actor.id : UserID(request.assignee)
+            try require(state.hasKnown(id) || id == .assistant, "assignee", request.assignee)
+            query.assignee = id
         }
-        if !request.needsHelpFrom.isEmpty {
-            guard actor.role.isStaff else { throw RequestError("needs_help_from", "is for staff") }
+        if !request.alerted.isEmpty {
+            guard actor.role.isStaff else { throw RequestError("alerted", "is for staff") }
             let id =
-                request.needsHelpFrom == "me" ? actor.id : PrincipalID(request.needsHelpFrom)
-            guard state.principal(id)?.role == .supervisor else {
-                throw RequestError("needs_help_from", "must name a supervisor")
+                request.alerted == "me" ? actor.id : UserID(request.alerted)
+            guard state.user(id)?.role == .supervisor else {
+                throw RequestError("alerted", "must name a supervisor")
             }
-            query.needsHelpIn = QueueList(state.queuesCalling(id))
+            query.alertedIn = QueueList(state.queuesCalling(id))
         }
         if !request.requester.isEmpty {
             let given = request.requester
-            let isName = state.hasKnown(PrincipalID(given))
+            let isName = state.hasKnown(UserID(given))
             let uri =
                 isName ? nil : ContactURI.typed(given, countryCode: state.settings.countryCode)
             let found = state.requesters(named: uri ?? given)
             try require(!found.isEmpty, "requester", request.requester)
-            query.requesters = found.isEmpty ? [PrincipalID(request.requester)] : found
+            query.requesters = found.isEmpty ? [UserID(request.requester)] : found
         }
-        query.isUnread = request.unread && actor.role != .requester
+        query.isUnread = request.hasUnreadFeedback && actor.role != .requester
         if request.mentionsMe {
             guard actor.role != .requester else {
                 throw RequestError("mentions_me", "is for staff")
@@ -336,7 +336,7 @@ extension ServiceContext {
             guard actor.role != .requester else { throw RequestError("in_call", "is for staff") }
             query.isInCall = true
         }
-        guard request.words.isEmpty || actor.role != .requester else {
+        guard request.query.isEmpty || actor.role != .requester else {
             throw RequestError("words", "is for staff")
         }
         if !request.externalID.isEmpty {

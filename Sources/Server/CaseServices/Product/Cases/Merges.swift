@@ -77,7 +77,7 @@ extension ServiceContext {
     func undoMerges(
         before removal: CaseCommand,
         _ scope: IdempotencyScope,
-        except erased: [PrincipalID] = []
+        except erased: [UserID] = []
     ) async throws {
         let actor = removal.actor
         guard let id = removal.target, let home = shard(of: id),
@@ -101,7 +101,7 @@ extension ServiceContext {
             let undo = command(
                 actor,
                 target: source.id,
-                action: .undoMerge(defaultQueue: QueueFacts(id: last.queue, team: last.team)),
+                action: .undoMerge(defaultQueue: QueueRef(id: last.queue, team: last.team)),
                 expectedVersion: source.version
             )
             var step = scope
@@ -119,7 +119,7 @@ extension ServiceContext {
     /// those that are merged into it.
     private func mergeSources(
         of record: CaseRecord,
-        through customers: [PrincipalID]
+        through customers: [UserID]
     ) async throws -> [CaseRecord] {
         var (targets, sources) = ([record], [CaseRecord]())
         while let target = targets.popLast() {
@@ -127,7 +127,7 @@ extension ServiceContext {
                 guard let source = try await caseRecord(link.id), source.mergedInto == target.id,
                     source.status != .deleted
                 else { continue }
-                if customers.contains(source.requester.principal) {
+                if customers.contains(source.requester.identity) {
                     targets.append(source)
                 } else {
                     sources.append(source)
@@ -170,7 +170,7 @@ extension ServiceContext {
     ///   only of their own case. Nil if the case is not merged, or its target has ended.
     func passOn(_ command: CaseCommand, _ scope: IdempotencyScope) async throws -> CaseReceipt? {
         guard let home = command.target.flatMap({ shard(of: $0) }) else { return nil }
-        var comment = MergedComment(command, scope)
+        var comment = MergedReplyRoute(command, scope)
         while true {
             switch comment.next {
             case .read(let id): comment.read(try await caseRecord(id))
@@ -183,7 +183,7 @@ extension ServiceContext {
                 }
             case .propose(let passed, let key):
                 guard let shard = passed.target.flatMap({ shard(of: $0) }) else { return nil }
-                try await copy(passed.files, from: home, to: shard)
+                try await copy(passed.attachments, from: home, to: shard)
                 comment.applied(try await propose(.onCase(passed, key), to: shard))
             case .done(let outcome): return try outcome?.refusalAsError.get()
             }

@@ -124,7 +124,7 @@ struct RedactionService: Sendable {
                     throw WireError.invalid(field, "are in too many places: choose longer ones")
                 }
                 found.places.entries += page.entries
-                preview.places += page.places
+                preview.matches += page.places
                 preview.originals += page.originals
                 let room = WordFinder.excerptsMax - preview.excerpts.count
                 preview.excerpts += page.excerpts.prefix(room)

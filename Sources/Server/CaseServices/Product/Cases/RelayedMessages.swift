@@ -13,7 +13,7 @@ extension ServiceContext {
     private static let followUpsMax = 32
 
     /// Refuses a new case in a queue outside the integration's teams.
-    func requireReach(of actor: Actor, to queue: QueueFacts, isChosen: Bool) throws(WireError) {
+    func requireReach(of actor: Actor, to queue: QueueRef, isChosen: Bool) throws(WireError) {
         guard !actor.covers(queue.team) else { return }
         guard isChosen else {
             throw .invalid("queue", "is required: the default queue belongs to another team")
@@ -24,22 +24,22 @@ extension ServiceContext {
     /// Returns an integration's new case with all that is decided before its creation.
     func receive(
         _ given: NewCase,
-        keeping chosen: ChosenValues,
+        keeping chosen: ExplicitValues,
         _ scope: IdempotencyScope
     ) async -> NewCase {
         var new = given
-        let customer = new.requester.principal
+        let customer = new.requester.identity
         let known = directory.details(of: customer)
-        if new.requester.address.isEmpty { new.requester.address = known.address }
+        if new.requester.email.isEmpty { new.requester.email = known.address }
         if new.requester.name.isEmpty {
             new.requester.name = await profileDetails(of: customer).name
         }
         if new.requester.name.isEmpty { new.requester.name = known.name }
         let outcome = await runTriggers(on: &new, keeping: chosen)
         let state = system.machine.state
-        guard new.spam == nil, outcome.acknowledgement != .withheld, state.mailFacts != nil,
-            let uri = ContactURI.mail(new.requester.address),
-            !state.isOwn(address: new.requester.address)
+        guard new.spam == nil, outcome.acknowledgement != .withheld, state.mailContext != nil,
+            let uri = ContactURI.mail(new.requester.email),
+            !state.isOwn(address: new.requester.email)
         else { return new }
         let question = NewCase.question(titled: new.title, new.firstMessage.text)
         await consultAssistant(on: &new, saying: question, language: nil)
@@ -79,7 +79,7 @@ extension ServiceContext {
             step.method += " on \(next.id)"
             // An attempt that has created a case must not add the words to another one.
             if case .unknown = earlier {
-                try await copy(reply.files, from: home, to: shard)
+                try await copy(reply.attachments, from: home, to: shard)
                 let outcome = try await propose(.onCase(command, step), to: shard)
                 guard case .failure(.wrongStatus) = outcome else {
                     return try outcome.refusalAsError.get()
@@ -95,7 +95,7 @@ extension ServiceContext {
     {
         guard let link = ended.links.last(where: { $0.kind == .followedUpBy }),
             let next = try await caseRecord(link.other), CaseMachine.maySee(actor, next),
-            next.requester.principal == ended.requester.principal
+            next.requester.identity == ended.requester.identity
         else { return nil }
         return next
     }
@@ -108,7 +108,7 @@ extension ServiceContext {
         in home: GroupRoute<ShardMachine>
     ) async throws -> CaseReceipt? {
         let state = system.machine.state
-        guard case .comment(let message) = reply.action, let queue = state.defaultQueueFacts,
+        guard case .reply(let message) = reply.action, let queue = state.defaultQueueRef,
             let old = shard(of: ended.id)
         else { return nil }
         var new = NewCase(
@@ -123,7 +123,7 @@ extension ServiceContext {
         new.follow(ended, state)
         await runTriggers(on: &new, keeping: .queue)
         var creation = command(reply.actor, target: nil, action: .create(new))
-        creation.files = reply.files
+        creation.attachments = reply.attachments
         let receipt = try await propose(.onCase(creation, scope), to: home).refusalAsError.get()
         var channel = Actor(id: reply.actor.id, role: .intake)
         channel.via = reply.actor.id

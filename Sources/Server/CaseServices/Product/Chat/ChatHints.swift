@@ -101,7 +101,7 @@ final class ChatHints: Sendable {
     // MARK: Coming and going
 
     /// Tells the desks of colleagues that `staff` has opened a case.
-    func announce(_ staff: PrincipalID, at id: CaseID) {
+    func announce(_ staff: UserID, at id: CaseID) {
         guard let shard = context.shard(of: id) else { return }
         context.query(ReadRecord(id), of: shard) { [self] found in
             if case .success(let record?) = found { pass(.back, of: record, by: staff) }
@@ -160,9 +160,9 @@ final class ChatHints: Sendable {
         }
     }
 
-    func pass(_ hint: ChatHint, of record: CaseRecord, by staff: PrincipalID? = nil) {
+    func pass(_ hint: ChatHint, of record: CaseRecord, by staff: UserID? = nil) {
         var outline = CaseOutline(record)
-        outline.requester = record.requester.principal
+        outline.requester = record.requester.identity
         let passed = PassHint(id: record.id, outline: outline, hint: hint, by: staff)
         let (route, question) = (context.shards[0], passed.question)
         for peer in context.system.machine.state.members.map(\.member.id)

@@ -8,7 +8,7 @@ extension CustomerService {
     /// The number of a customer's cases that each shard returns to name a new profile.
     private static let namingCasesMax = 5
 
-    func change(_ request: ChangeCustomerRequest, by actor: Actor) async throws -> CustomerReceipt {
+    func change(_ request: UpdateCustomerRequest, by actor: Actor) async throws -> CustomerReceipt {
         let request = try context.masked(request)
         var change = ProfileChange(
             name: request.name,
@@ -19,7 +19,7 @@ extension CustomerService {
         )
         change.externalID = request.externalID
         try Result { () throws(CaseRefusal) in try change.check() }.refusalAsError.get()
-        let receipt = try await once(request, CustomersMethods.change.path, by: actor) {
+        let receipt = try await once(request, CustomersMethods.update.path, by: actor) {
             let known = try await customer(request.customer, "customer", by: actor)
             change.addIdentities = try identities(
                 request.addIdentities,
@@ -89,11 +89,11 @@ extension CustomerService {
         let freed = kept.history.filter {
             $0.at == undoneAt && $0.to.isEmpty && subjects.contains($0.field)
         }
-        for profile in try await context.profiles(of: freed.map { PrincipalID($0.from) })
+        for profile in try await context.profiles(of: freed.map { UserID($0.from) })
         where profile.id > id && profile.updatedAt <= undoneAt {
             // The key makes a repeated call finish this step, but not take it twice.
             let scope = IdempotencyScope(
-                principal: actor.id,
+                user: actor.id,
                 method: "\(CustomersMethods.undoMerge.path)/Separated",
                 key: "\(id) \(receipt.version) \(profile.id)",
                 requestHash: .zero
@@ -112,8 +112,8 @@ extension CustomerService {
     /// True if creating this case also writes its customer's profile.
     func writesProfile(_ requester: Requester, by actor: Actor) -> Bool {
         actor.role.keepsProfiles && !requester.name.isEmpty
-            && !requester.address.isEmpty && !requester.phone.isEmpty
-            && !requester.principal.isNameOnly
+            && !requester.email.isEmpty && !requester.phone.isEmpty
+            && !requester.identity.isNameOnly
     }
 
     /// Adds a new case's name, address and number to its customer's profile. It replaces nothing,
@@ -131,12 +131,12 @@ extension CustomerService {
         var scope = scope
         scope.method += "/Profile"
         guard try await earlierResult(scope) == nil else { return }
-        let known = try await context.customer(of: requester.principal)
+        let known = try await context.customer(of: requester.identity)
         var change = ProfileChange()
         if known.profile?.details.name.isEmpty ?? true, !requester.name.isEmpty {
             change.name = requester.name
         }
-        for identity in [requester.address, requester.phone].compactMap(context.identity(typed:))
+        for identity in [requester.email, requester.phone].compactMap(context.identity(typed:))
         where !known.requesters.contains(identity) {
             if try await context.profiles(of: [identity]).isEmpty {
                 change.addIdentities.append(identity)
@@ -157,21 +157,21 @@ extension CustomerService {
     ) async throws {
         guard let shard = context.shard(of: id),
             let record = try await context.query(ReadRecord(id), of: shard),
-            let address = context.identity(typed: record.requester.address),
+            let address = context.identity(typed: record.requester.email),
             let number = context.identity(typed: record.requester.phone),
-            // A stranger may have typed the address, and must not get into its owner's profile.
+            // A stranger may have typed the address, and must not get into its assignee's profile.
             !record.isUnverified
         else { return }
         var requester = record.requester
         // The number that stays on a case after a change of address may be the former customer's.
-        guard requester.principal == number || update.requesterPhone != nil else { return }
+        guard requester.identity == number || update.requesterPhone != nil else { return }
         requester.name = [record].latestName
         // A call from an unknown number has no name, and the next one should ring with theirs.
         if requester.name.isEmpty {
             requester.name = try await customer(address.rawValue, "address", by: actor).latestName
         }
-        if try await context.profiles(of: [requester.principal]).isEmpty {
-            requester.principal = address
+        if try await context.profiles(of: [requester.identity]).isEmpty {
+            requester.identity = address
         }
         try await writeProfile(of: requester, scope, by: actor)
     }
@@ -184,7 +184,7 @@ extension CustomerService {
         by actor: Actor
     ) async throws -> KnownCustomer {
         var cases = CaseQuery(scope: actor)
-        (cases.sort, cases.limit) = (.liveFirst, Self.namingCasesMax)
+        (cases.sort, cases.limit) = (.activeFirst, Self.namingCasesMax)
         let identity = try await context.identity(named: text, field, by: actor)
         let known = try await context.customer(of: identity, cases: cases)
         try known.requirePerson(field)
@@ -195,10 +195,10 @@ extension CustomerService {
         _ texts: [String],
         _ field: String,
         of known: KnownCustomer
-    ) throws(WireError) -> [PrincipalID] {
+    ) throws(WireError) -> [UserID] {
         try texts.map { text throws(WireError) in
             // A requester who has left the directory can still be removed.
-            if known.identities.contains(PrincipalID(text)) { return PrincipalID(text) }
+            if known.identities.contains(UserID(text)) { return UserID(text) }
             guard let identity = context.identity(typed: text) else {
                 throw .invalid(field, "is no email address or phone number")
             }
@@ -207,7 +207,7 @@ extension CustomerService {
     }
 
     /// Throws if the identity is the help desk's own, or another profile's.
-    private func requireFree(_ identity: PrincipalID, for known: KnownCustomer) async throws {
+    private func requireFree(_ identity: UserID, for known: KnownCustomer) async throws {
         if let address = ContactURI.address(in: identity.rawValue),
             context.system.machine.state.isOwn(address: address)
         {
@@ -318,7 +318,7 @@ extension CustomerService {
         _ scope: IdempotencyScope
     ) async throws -> Result<ProfileReceipt, CaseRefusal> {
         let home = IdempotencyScope(
-            principal: command.identity,
+            user: command.identity,
             method: "profile",
             key: "",
             requestHash: .zero

@@ -26,7 +26,7 @@ extension CustomerService {
         }
         var query = CaseQuery(scope: actor)
         (query.statuses, query.sort, query.limit) = (
-            CaseStatus.allCases, .liveFirst, Self.batchCasesMax
+            CaseStatus.allCases, .activeFirst, Self.batchCasesMax
         )
         let identity = try await context.identity(named: request.customer, "customer", by: actor)
         let known = try await context.customer(of: identity, cases: query)
@@ -132,7 +132,7 @@ extension CustomerService {
     /// repeating commands.
     private static func newScope(_ actor: Actor) -> IdempotencyScope {
         IdempotencyScope(
-            principal: actor.id,
+            user: actor.id,
             method: CustomersMethods.erase.path,
             key: Hex.encode(ServiceContext.randomBytes(16)),
             requestHash: .zero
@@ -147,11 +147,11 @@ extension CustomerService {
     ) async throws {
         let state = context.system.machine.state
         report.hasBackup = state.backup != nil
-        report.mailboxes = state.mailboxes.map(\.address)
-        report.requesters = known.requesters.filter { state.principal($0) != nil }.map(\.rawValue)
+        report.mailboxes = state.mailboxes.map(\.email)
+        report.requesters = known.requesters.filter { state.user($0) != nil }.map(\.rawValue)
         let customer = Customer(known, latestName: "", state)
         var found: Set<CaseID> = []
-        for text in customer.addresses + customer.phones {
+        for text in customer.emails + customer.phones {
             found.formUnion(try await cases(mentioning: text, by: actor).map(\.id))
         }
         report.otherCases = found.sorted(by: >).prefix(Self.otherCasesMax).map(\.description)

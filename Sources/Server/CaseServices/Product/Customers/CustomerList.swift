@@ -42,13 +42,13 @@ extension CustomerService {
         )
         let limit = paging.size
         guard request.updatedSinceMs == 0 else { return try await updated(request, paging, actor) }
-        guard request.words.allSatisfy(\.isWhitespace) else {
-            let found = try await search(request.words, limit: limit, by: actor)
+        guard request.query.allSatisfy(\.isWhitespace) else {
+            let found = try await search(request.query, limit: limit, by: actor)
             return .with { $0.customers = found.map(\.listed) }
         }
         let start = try paging.numbers(1).map { Int64($0[0]) } ?? Self.top
         guard (1...Self.top).contains(start) else { throw Paging.badToken }
-        var (found, seen) = ([Row](), Set<PrincipalID>())
+        var (found, seen) = ([Row](), Set<UserID>())
         var end = start
         for _ in 0..<Self.stepsMax {
             let step = try await identities(below: end, by: actor)
@@ -76,7 +76,7 @@ extension CustomerService {
         _ actor: Actor
     ) async throws -> ListCustomersResponse {
         try requireKeeper(actor)
-        guard request.words.isEmpty else {
+        guard request.query.isEmpty else {
             throw WireError.invalid("updated_since", "does not go with a search")
         }
         let after: [Int64] =
@@ -105,7 +105,7 @@ extension CustomerService {
     private func identities(
         below start: Int64,
         by actor: Actor
-    ) async throws -> (identities: [PrincipalID], end: Int64) {
+    ) async throws -> (identities: [UserID], end: Int64) {
         var query = CaseQuery(scope: actor, sort: .createdDescending, limit: Self.stepSize)
         query.after = CaseSortKey([-(start / 2)])
         let pages = try await context.queryAll(ListCases(query))
@@ -122,18 +122,18 @@ extension CustomerService {
         }
         let records = cases.records.filter { Self.position($0.id, isCase: true) >= end }
         profiles.removeAll { Self.position($0.id, isCase: false) < end }
-        return (records.map(\.requester.principal) + profiles.flatMap(\.identities), end)
+        return (records.map(\.requester.identity) + profiles.flatMap(\.identities), end)
     }
 
     private func search(_ text: String, limit: Int, by actor: Actor) async throws -> [Row] {
-        let words = CaseWords(text)
+        let words = SubstringFilter(text)
         let profiles = try await context.findProfiles(text, for: actor, limit: limit)
         let records = try await candidates(words, by: actor)
             .filter { words.fitCustomer(of: $0) }.sorted { $0.id > $1.id }
         let all =
-            profiles.compactMap(\.identities.first).map { PrincipalID($0) }
-            + records.map(\.requester.principal)
-        var seen: Set<PrincipalID> = []
+            profiles.compactMap(\.identities.first).map { UserID($0) }
+            + records.map(\.requester.identity)
+        var seen: Set<UserID> = []
         let distinct = all.filter { seen.insert($0).inserted }
         let found = try await rows(of: Array(distinct.prefix(Self.stepSize)), by: actor)
         return found.prefix(limit).sorted { $0.position > $1.position }
@@ -141,12 +141,12 @@ extension CustomerService {
 
     /// Returns one row for each customer who has one of the identities, in their order. Visitors and
     /// callers who left neither a name nor an address are left out.
-    private func rows(of identities: [PrincipalID], by actor: Actor) async throws -> [Row] {
+    private func rows(of identities: [UserID], by actor: Actor) async throws -> [Row] {
         guard !identities.isEmpty else { return [] }
         let profiles = try await context.profiles(of: identities)
         let others = try await context.profiles(of: profiles.flatMap(\.identities))
-        var customers: [(profile: ProfileRecord?, identities: [PrincipalID])] = []
-        var seen: Set<PrincipalID> = []
+        var customers: [(profile: ProfileRecord?, identities: [UserID])] = []
+        var seen: Set<UserID> = []
         for identity in identities where !seen.contains(identity) {
             let names = context.requesters(of: [identity])
             let profile = profiles.first { $0.identities.contains(where: names.contains) }

@@ -13,9 +13,9 @@ extension CustomerService {
     private static let allPagesMax = 200
 
     func find(
-        _ request: FindCustomersRequest,
+        _ request: SearchCustomersRequest,
         by actor: Actor
-    ) async throws -> FindCustomersResponse {
+    ) async throws -> SearchCustomersResponse {
         try requireKeeper(actor)
         let paging = try Paging(
             "customer search",
@@ -37,7 +37,7 @@ extension CustomerService {
                 .filter { !listed.contains($0.id) }
         }
         let end = min(start + paging.size, Self.allPagesMax)
-        var response = FindCustomersResponse()
+        var response = SearchCustomersResponse()
         response.customers = Array(found.prefix(end).dropFirst(start))
         if min(found.count, Self.allPagesMax) > end {
             response.nextPageToken = paging.token(afterNumbers: UInt64(end), position[1])
@@ -46,13 +46,13 @@ extension CustomerService {
     }
 
     private func find(
-        _ request: FindCustomersRequest,
+        _ request: SearchCustomersRequest,
         by actor: Actor,
         limit: Int
     ) async throws -> [Customer] {
-        var found = try await context.findProfiles(request.words, for: actor, limit: limit)
-        if !request.profilesOnly, found.count < limit, !request.words.allSatisfy(\.isWhitespace) {
-            for customer in try await customersOfCases(request.words, by: actor)
+        var found = try await context.findProfiles(request.query, for: actor, limit: limit)
+        if !request.profilesOnly, found.count < limit, !request.query.allSatisfy(\.isWhitespace) {
+            for customer in try await customersOfCases(request.query, by: actor)
             where found.count < limit && !found.contains(where: { $0.id == customer.id }) {
                 found.append(customer)
             }
@@ -62,14 +62,14 @@ extension CustomerService {
 
     /// Returns the matching customers of the latest cases that the caller may see.
     private func customersOfCases(_ text: String, by actor: Actor) async throws -> [Customer] {
-        let words = CaseWords(text)
+        let words = SubstringFilter(text)
         // A visitor's address is only typed, so completing it could send an email to a stranger.
         let records = try await candidates(words, by: actor)
             .filter { words.fitCustomer(of: $0) }.sorted { $0.id > $1.id }
-            .filter { !$0.isUnverified && !$0.requester.principal.isAnonymous }
-        var seen: Set<PrincipalID> = []
+            .filter { !$0.isUnverified && !$0.requester.identity.isAnonymous }
+        var seen: Set<UserID> = []
         let identities = Array(
-            records.map(\.requester.principal).filter { seen.insert($0).inserted }.prefix(
+            records.map(\.requester.identity).filter { seen.insert($0).inserted }.prefix(
                 Self.foundMax
             )
         )
@@ -77,7 +77,7 @@ extension CustomerService {
         return identities.map { identity in
             let names = context.requesters(of: [identity])
             let profile = profiles.first { $0.identities.contains(where: names.contains) }
-            let name = records.filter { $0.requester.principal == identity }.latestName
+            let name = records.filter { $0.requester.identity == identity }.latestName
             let own = profile?.ownIdentities(among: profiles) ?? [identity]
             return context.listed(profile, own, latestName: name)
         }
@@ -85,7 +85,7 @@ extension CustomerService {
 
     /// Returns cases whose customer may match. Like a search, it scans only the latest cases for
     /// parts of words, and asks the index for the older ones.
-    func candidates(_ words: CaseWords, by actor: Actor) async throws -> [CaseRecord] {
+    func candidates(_ words: SubstringFilter, by actor: Actor) async throws -> [CaseRecord] {
         var query = TextQuery(filter: CaseQuery(scope: actor), limit: Self.foundMax / 2)
         let share = SearchService.partsMax / context.shards.count
         let scans = try await context.queryAll(
@@ -122,7 +122,7 @@ extension ServiceContext {
         _ term: SearchTerm,
         for actor: Actor,
         limit: Int
-    ) async throws -> [PrincipalID] {
+    ) async throws -> [UserID] {
         let typed = identity(typed: text)
         let found = try await matches(text, for: actor, limit: limit, inNotes: false)
         // The beginnings of words are too wide here: ann@example.com is not anna@example.com.
@@ -141,7 +141,7 @@ extension ServiceContext {
         for actor: Actor,
         limit: Int,
         inNotes: Bool
-    ) async throws -> [(profile: ProfileRecord, identities: [PrincipalID])] {
+    ) async throws -> [(profile: ProfileRecord, identities: [UserID])] {
         guard actor.role.keepsProfiles, limit > 0,
             text.utf8.count <= RequestLimits.wordsBytesMax
         else { return [] }
@@ -154,7 +154,7 @@ extension ServiceContext {
         let noted = try await inTheirNotes.joined().sorted { $0.id > $1.id }
         let candidates = Array((direct + noted).prefix(2 * limit))
         let others = try await profiles(of: candidates.flatMap(\.identities))
-        var found: [(profile: ProfileRecord, identities: [PrincipalID])] = []
+        var found: [(profile: ProfileRecord, identities: [UserID])] = []
         for (index, candidate) in candidates.enumerated() where found.count < limit {
             // A profile that was merged away is found as the one that took it in, but not by its
             // notes: that one has copies, unless staff have deleted them.
@@ -172,7 +172,7 @@ extension ServiceContext {
 
     func listed(
         _ profile: ProfileRecord?,
-        _ identities: [PrincipalID],
+        _ identities: [UserID],
         latestName: String
     ) -> Customer {
         let known = KnownCustomer(

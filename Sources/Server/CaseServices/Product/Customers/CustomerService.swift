@@ -17,9 +17,9 @@ struct CustomerService: Sendable {
 
     func register(in router: inout RPCRouter) {
         context.serve(&router, CustomersMethods.get) { try await get($0, by: $1) }
-        context.serve(&router, CustomersMethods.find) { try await find($0, by: $1) }
+        context.serve(&router, CustomersMethods.search) { try await find($0, by: $1) }
         context.serve(&router, CustomersMethods.list) { try await list($0, by: $1) }
-        context.serve(&router, CustomersMethods.change) { try await change($0, by: $1) }
+        context.serve(&router, CustomersMethods.update) { try await change($0, by: $1) }
         context.serve(&router, CustomersMethods.merge) { try await merge($0, by: $1) }
         context.serve(&router, CustomersMethods.undoMerge) { try await undoMerge($0, by: $1) }
         context.serve(&router, CustomersMethods.erase) { try await erase($0, by: $1) }
@@ -50,7 +50,7 @@ struct CustomerService: Sendable {
     private func namedIdentity(
         in request: GetCustomerRequest,
         by actor: Actor
-    ) async throws -> PrincipalID {
+    ) async throws -> UserID {
         guard !request.externalID.isEmpty else {
             return try await context.identity(named: request.customer, "customer", by: actor)
         }
@@ -66,7 +66,7 @@ struct CustomerService: Sendable {
 
     /// Whether the caller can tell this customer from somebody who has never been in touch.
     private func isKnown(
-        _ identity: PrincipalID,
+        _ identity: UserID,
         _ response: CustomerResponse,
         to actor: Actor
     ) async throws -> Bool {
@@ -86,7 +86,7 @@ struct CustomerService: Sendable {
 
     /// Reads a customer and one page of their cases. The request's `customer` is not read.
     func page(
-        of identity: PrincipalID,
+        of identity: UserID,
         _ request: GetCustomerRequest,
         by actor: Actor
     ) async throws -> CustomerResponse {
@@ -94,7 +94,7 @@ struct CustomerService: Sendable {
             ListRequest.with {
                 $0.statuses = CaseStatus.allCases.filter { $0 != .deleted || request.withDeleted }
                 ($0.order, $0.pageSize, $0.pageToken) = (
-                    .liveFirst, request.pageSize, request.pageToken
+                    .activeFirst, request.pageSize, request.pageToken
                 )
             },
             actor
@@ -144,7 +144,7 @@ extension Customer {
         self.init()
         (id, name, identities) = (known.id, latestName, known.identities.map(\.rawValue))
         let contacts = known.requesters.map(\.rawValue)
-        addresses = contacts.compactMap { ContactURI.address(in: $0) }
+        emails = contacts.compactMap { ContactURI.address(in: $0) }
         phones = contacts.filter { $0.hasPrefix("tel:") }.map { String($0.dropFirst(4)) }
         defer { crmLink = CRMLink(state.settings.crmLink)?.url(of: self) ?? "" }
         guard let profile = known.profile else { return }
@@ -155,23 +155,25 @@ extension Customer {
         )
         externalID = profile.details.externalID
         (createdAtMs, updatedAtMs) = (profile.id.madeAt.rawValue, profile.updatedAt.rawValue)
-        func title(_ id: PrincipalID) -> String { state.principal(id)?.title ?? id.rawValue }
+        func title(_ id: UserID) -> String { state.user(id)?.title ?? id.rawValue }
         notes = profile.notes.map { note in
             .with {
-                ($0.number, $0.text, $0.atMs) = (note.number, note.text, note.at.rawValue)
-                ($0.by, $0.byName) = (note.by.rawValue, title(note.by))
+                ($0.number, $0.text, $0.createdAtMs) = (note.number, note.text, note.at.rawValue)
+                ($0.author, $0.authorName) = (note.by.rawValue, title(note.by))
             }
         }
         history = profile.history.map { line in
             CustomerEvent.with {
                 ($0.field, $0.from, $0.to) = (line.field, line.from, line.to)
-                ($0.by, $0.byName, $0.atMs) = (line.by.rawValue, title(line.by), line.at.rawValue)
+                ($0.author, $0.authorName, $0.createdAtMs) = (
+                    line.by.rawValue, title(line.by), line.at.rawValue
+                )
             }
         }
         merges = profile.merges.map { merge in
             .with {
-                ($0.number, $0.name, $0.atMs) = (merge.number, merge.name, merge.at.rawValue)
-                ($0.by, $0.byName) = (merge.by.rawValue, title(merge.by))
+                ($0.number, $0.name, $0.createdAtMs) = (merge.number, merge.name, merge.at.rawValue)
+                ($0.author, $0.authorName) = (merge.by.rawValue, title(merge.by))
                 $0.identities = merge.identities.map(\.rawValue)
             }
         }

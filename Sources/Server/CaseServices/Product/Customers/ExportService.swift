@@ -7,7 +7,7 @@ import RPC
 import RPCServer
 
 /// Implements `casecluster.v1.Customers/Export`. It reads through the handlers of `Get`, `History` and
-/// `GetFile`, so a case is the same here as there.
+/// `GetAttachment`, so a case is the same here as there.
 ///
 /// The walk takes the cases by ID. It reads each one's entries twice: first for themselves, and then
 /// for their attachments. A file can therefore be written from the pages as they come.
@@ -88,8 +88,8 @@ struct ExportService: Sendable {
             guard !isFull else { break }
             var exported = ExportedCase()
             let get = GetRequest.with { $0.caseIDText = record.id.description }
-            exported.record = try await reply.part(cases.handler(GetCase.self), get)
-            exported.record.scheduledReply?.message = nil
+            exported.case = try await reply.part(cases.handler(GetCase.self), get)
+            exported.case.scheduledReply?.message = nil
             isFull = try await !fill(&exported, of: record.id, &walk, reply)
             export.cases.append(exported)
             if !isFull { walk.cursor = Cursor(id: id + 1) }
@@ -114,10 +114,10 @@ struct ExportService: Sendable {
         _ reply: Reply
     ) async throws -> Bool {
         while walk.reads < Self.readsMax {
-            var request = HistoryRequest()
+            var request = ListEntriesRequest()
             (request.caseIDText, request.afterEntry) = (id.description, walk.cursor.entry)
             let isFirstPass = walk.cursor.attachment == 0
-            request.wholeTexts = isFirstPass
+            request.includeQuoted = isFirstPass
             let history = try await reply.part(cases.handler(GetHistory.self), request)
             walk.reads += 1
             for entry in history.entries {
@@ -144,7 +144,7 @@ struct ExportService: Sendable {
     /// Adds the contents of an entry's attachments from the cursor on. Returns false if the page is
     /// full before their end.
     private func addFiles(
-        of entry: CaseEntry,
+        of entry: Entry,
         in id: CaseID,
         to exported: inout ExportedCase,
         _ walk: inout Walk,
@@ -154,13 +154,13 @@ struct ExportService: Sendable {
             while !file.isRedacted, walk.cursor.chunk < file.chunkCount {
                 guard walk.reads < Self.readsMax else { return false }
                 walk.reads += 1
-                var request = GetFileRequest()
+                var request = GetAttachmentRequest()
                 (request.caseIDText, request.entry) = (id.description, entry.number)
                 request.attachment = UInt32(clamping: walk.cursor.attachment)
                 request.chunk = UInt32(clamping: walk.cursor.chunk)
                 var part = ExportedAttachment()
                 do {
-                    part.content = try await reply.part(cases.handler(GetFile.self), request)
+                    part.content = try await reply.part(cases.handler(GetAttachment.self), request)
                         .content
                 } catch let status as RPCStatus where status.code == .notFound {
                     // The cluster has only the name, as of a file that was too large to keep.

@@ -14,9 +14,9 @@ struct KnownCustomer: Sendable {
     var profile: ProfileRecord?
     /// The profile's identities, except those that an older profile has. Without a profile, the
     /// identity that was asked for. Never empty.
-    var identities: [PrincipalID]
+    var identities: [UserID]
     /// The requesters of the customer's cases: `identities`, and their other names in the directory.
-    var requesters: [PrincipalID]
+    var requesters: [UserID]
     /// The younger profiles that share an identity, which a merge or a race has left. They have no
     /// reliable notes.
     var hidden: [ProfileRecord] = []
@@ -43,7 +43,7 @@ struct KnownCustomer: Sendable {
 
 extension ProfileRecord {
     /// Returns the identities that no older profile among `others` has.
-    func ownIdentities(among others: [ProfileRecord]) -> [PrincipalID] {
+    func ownIdentities(among others: [ProfileRecord]) -> [UserID] {
         identities.filter { identity in
             !others.contains { $0.id < id && $0.identities.contains(identity) }
         }
@@ -61,7 +61,7 @@ extension ServiceContext {
     /// Reads the customer who has the identity. Takes one round of queries, and a second one if a
     /// profile adds identities. `cases` selects cases to read in the same rounds; its requesters
     /// are replaced.
-    func customer(of identity: PrincipalID, cases: CaseQuery? = nil) async throws -> KnownCustomer {
+    func customer(of identity: UserID, cases: CaseQuery? = nil) async throws -> KnownCustomer {
         let asked = requesters(of: [identity])
         var (profiles, pages) = try await read(asked, cases)
         guard let profile = profiles.first else {
@@ -85,7 +85,7 @@ extension ServiceContext {
     }
 
     /// Returns the profiles that have one of the identities, oldest first.
-    func profiles(of identities: [PrincipalID]) async throws -> [ProfileRecord] {
+    func profiles(of identities: [UserID]) async throws -> [ProfileRecord] {
         identities.isEmpty ? [] : try await read(requesters(of: identities), nil).profiles
     }
 
@@ -93,14 +93,14 @@ extension ServiceContext {
     struct ExternalIDHolder {
         let id: CaseID
         /// Leads to the profile, or to the one that took it in.
-        let identity: PrincipalID
+        let identity: UserID
         let isMerged: Bool
     }
 
     /// Returns the profiles with this external ID, oldest first. A merge leaves more than one, and so
     /// may two simultaneous changes.
     func holders(ofExternalID id: String) async throws -> [ExternalIDHolder] {
-        let found = try await read([PrincipalID.external(id)], nil).profiles
+        let found = try await read([UserID.external(id)], nil).profiles
         let others = try await profiles(of: found.flatMap(\.identities))
         return found.map { profile in
             let own = profile.ownIdentities(among: others).first
@@ -113,7 +113,7 @@ extension ServiceContext {
     }
 
     private func read(
-        _ identities: [PrincipalID],
+        _ identities: [UserID],
         _ cases: CaseQuery?
     ) async throws -> (profiles: [ProfileRecord], pages: [CasePage]) {
         var cases = cases
@@ -122,9 +122,9 @@ extension ServiceContext {
         return (shards.flatMap(\.profiles).sorted { $0.id < $1.id }, shards.map(\.cases))
     }
 
-    func requesters(of identities: [PrincipalID]) -> [PrincipalID] {
+    func requesters(of identities: [UserID]) -> [UserID] {
         let state = system.machine.version.state
-        var seen: Set<PrincipalID> = []
+        var seen: Set<UserID> = []
         return identities.flatMap { [$0] + state.requesters(named: $0.rawValue) }
             .filter { seen.insert($0).inserted }
     }
@@ -132,17 +132,16 @@ extension ServiceContext {
     // MARK: Names in requests
 
     /// Returns the identity for a typed address, number, URI or requester's name, if it is one.
-    func identity(typed text: String) -> PrincipalID? {
+    func identity(typed text: String) -> UserID? {
         guard text.utf8.count <= CaseLimits.nameBytesMax else { return nil }
-        if directory.hasRequester(named: text) { return PrincipalID(text) }
+        if directory.hasRequester(named: text) { return UserID(text) }
         let uri = ContactURI.typed(text, countryCode: directory.countryCode)
-        return uri.flatMap { $0.hasPrefix("widget:") ? nil : PrincipalID($0) }
+        return uri.flatMap { $0.hasPrefix("widget:") ? nil : UserID($0) }
     }
 
     /// Returns an identity of the customer whom a request's field names, in any of the forms that
     /// `customers.proto` lists.
-    func identity(named text: String, _ field: String, by actor: Actor) async throws -> PrincipalID
-    {
+    func identity(named text: String, _ field: String, by actor: Actor) async throws -> UserID {
         guard !text.isEmpty else { throw WireError.invalid(field, "is required") }
         if let id = KnownCustomer.profileID(in: text) {
             guard let shard = shard(of: id),
@@ -152,7 +151,7 @@ extension ServiceContext {
             let others = try await profiles(of: profile.identities)
             return profile.ownIdentities(among: others).first ?? profile.identities[0]
         }
-        let given = PrincipalID(text)
+        let given = UserID(text)
         if given.isNameOnly || system.machine.state.hasKnown(given) { return given }
         // Thirteen digits are a phone number, even if they pass for a case's ID.
         if text.contains(where: \.isLetter), let id = CaseID(text) {
@@ -160,7 +159,7 @@ extension ServiceContext {
                 let record = try await query(ReadRecord(id), of: shard),
                 CaseMachine.maySee(actor, record), !record.isErased
             else { throw WireError.noCustomer(field) }
-            return record.requester.principal
+            return record.requester.identity
         }
         guard let identity = identity(typed: text) else {
             throw WireError.invalid(

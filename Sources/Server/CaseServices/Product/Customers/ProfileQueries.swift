@@ -60,12 +60,12 @@ extension ReadNewestCases.Contact {
     /// A number or an address that stands in for a name does not count.
     init(_ record: CaseRecord) {
         let name = record.requester.name
-        let isName = name.contains(where: \.isLetter) && name != record.requester.address
+        let isName = name.contains(where: \.isLetter) && name != record.requester.email
         self.init(
             id: record.id,
             name: isName ? name : "",
             isUnverified: record.isUnverified,
-            at: record.lastMessage?.at ?? record.createdAt
+            at: record.lastMessage?.createdAt ?? record.createdAt
         )
     }
 }

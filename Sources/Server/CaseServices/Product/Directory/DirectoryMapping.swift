@@ -3,29 +3,29 @@ import CaseCoordinator
 import CaseDirectory
 import Primitives
 
-extension Principal {
-    /// Converts a directory entry to its protobuf message, adding the principal's presence and
+extension User {
+    /// Converts a directory entry to its protobuf message, adding the user's presence and
     /// whether they accept cases.
-    init(_ entry: DirectoryEntry, _ state: SystemState, _ presence: NodePresence) {
+    init(_ entry: UserRecord, _ state: SystemState, _ presence: NodePresence) {
         self.init(entry)
-        guard state.agentFacts(entry.id) != nil else { return }
+        guard state.agentInfo(entry.id) != nil else { return }
         self.presence = presence.presence(of: entry.id, state)
         guard let said = state.presenceRecord(of: entry.id) else { return }
-        takesCases = said.presence == .available
-        switchedBy = said.by?.rawValue ?? ""
-        switchedAtMs = said.since.rawValue
+        available = said.presence == .available
+        availabilitySetBy = said.by?.rawValue ?? ""
+        availabilitySetAtMs = said.since.rawValue
     }
 
-    init(_ entry: DirectoryEntry) {
+    init(_ entry: UserRecord) {
         self.init()
         name = entry.id.rawValue
         role = entry.role
         displayName = entry.title
         teams = entry.teams.map(\.rawValue)
         queues = entry.queues.map(\.rawValue)
-        addresses = entry.contacts.compactMap { Self.stripped($0, "mailto:") }
+        emails = entry.contacts.compactMap { Self.stripped($0, "mailto:") }
         phones = entry.contacts.compactMap { Self.stripped($0, "tel:") } + entry.phones
-        maximum = entry.caseMaximum
+        caseLimit = entry.caseLimit
         skills = entry.skills
         admin = entry.hasAdminPermission
         email = entry.email
@@ -52,16 +52,16 @@ extension WorkQueue: PublishedItem {
     var message: Queue { Queue(self) }
 }
 
-extension DirectoryEntry: PublishedItem {
-    var message: Principal { Principal(self) }
+extension UserRecord: PublishedItem {
+    var message: User { User(self) }
 }
 
 extension MailboxRecord: PublishedItem {
     var message: Mailbox { Mailbox(self) }
 }
 
-extension MailProviderRecord: PublishedItem {
-    var message: MailProvider { definition }
+extension EmailProviderRecord: PublishedItem {
+    var message: EmailProvider { definition }
 }
 
 extension Queue {
@@ -75,34 +75,34 @@ extension Queue {
         signature = queue.signature
         skills = queue.requiredSkills
         chatsOnly = queue.assignsChatsOnly
-        offerTime = "\(queue.offerTime)"
+        acceptTimeout = "\(queue.acceptTimeout)"
         aiAgent = queue.hasAssistant
         aiFirst = queue.isAIFirst
-        aiSendsUnseen = queue.aiSendsUnseen
-        absentTime = "\(queue.absentTime)"
+        aiAutoReply = queue.aiAutoReply
+        unassignAfter = "\(queue.unassignAfter)"
         for rule in queue.overrides.rules { self[rule] = queue.overrides[rule] }
-        helpers = queue.helpers.map(\.rawValue)
+        supervisors = queue.supervisors.map(\.rawValue)
     }
 }
 
-extension BoardResponse {
-    init(_ board: DispatchBoard) {
+extension Dashboard {
+    init(_ board: DispatchStatus) {
         self.init()
         agents = board.agents.map { agent in
             .with {
                 $0.name = agent.id.rawValue
                 $0.presence = agent.presence
-                $0.inHand = agent.inHand
-                $0.maximum = agent.maximum
+                $0.activeCases = agent.activeCases
+                $0.caseLimit = agent.caseLimit
             }
         }
-        lines = board.lanes.map { lane in
+        queues = board.lanes.map { lane in
             .with {
                 $0.queue = lane.queue.rawValue
                 $0.team = lane.team?.rawValue ?? ""
-                $0.waiting = lane.waiting
+                $0.unassigned = lane.waiting
                 $0.oldestAtMs = lane.oldest.rawValue
-                $0.obstacle = lane.obstacle
+                $0.reason = lane.obstacle
             }
         }
     }
@@ -111,8 +111,8 @@ extension BoardResponse {
 extension Token {
     init(_ token: AccessToken) {
         self.init()
-        tokenID = token.id
-        principal = token.principal.rawValue
+        id = token.id
+        user = token.user.rawValue
         createdAtMs = token.createdAt.rawValue
         expiresAtMs = token.expiresAt?.rawValue ?? 0
         revoked = token.revokedAt != nil

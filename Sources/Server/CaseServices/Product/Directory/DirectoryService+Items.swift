@@ -39,7 +39,7 @@ extension DirectoryService {
     func remove(
         _ router: inout RPCRouter,
         _ method: ProtocolMethod<NameRequest, DirectoryReceipt>,
-        _ subject: DirectoryChangeRecord.Subject
+        _ subject: AuditEventRecord.Subject
     ) {
         remove(&router, method) { SystemCommand.remove(subject, $0) }
     }

@@ -36,7 +36,7 @@ extension DirectoryService {
         }
         let isMe = request.name.isEmpty || request.name == "me"
         return SystemChange(
-            command: .setPreferences(isMe ? actor.id : PrincipalID(request.name), preferences),
+            command: .setPreferences(isMe ? actor.id : UserID(request.name), preferences),
             answer: DirectoryReceipt.init
         )
     }

@@ -19,14 +19,16 @@ extension DirectoryService {
             recipients.append(uri)
         }
         let offerTime =
-            found.offerTime.isEmpty ? SystemLimits.offerTimeDefault : TimeSpan(found.offerTime)
+            found.acceptTimeout.isEmpty
+            ? SystemLimits.acceptTimeoutDefault : TimeSpan(found.acceptTimeout)
         guard let offerTime else {
-            throw WireError.invalid("queue.offer_time", "must be like 30s or 10m")
+            throw WireError.invalid("queue.accept_timeout", "must be like 30s or 10m")
         }
         let absentTime =
-            found.absentTime.isEmpty ? SystemLimits.absentTimeDefault : TimeSpan(found.absentTime)
+            found.unassignAfter.isEmpty
+            ? SystemLimits.unassignAfterDefault : TimeSpan(found.unassignAfter)
         guard let absentTime else {
-            throw WireError.invalid("queue.absent_time", "must be like 30m or 2h")
+            throw WireError.invalid("queue.unassign_after", "must be like 30m or 2h")
         }
         try EmailNames.check(found.signature, field: "queue.signature")
         return WorkQueue(
@@ -35,14 +37,14 @@ extension DirectoryService {
             team: TeamID(try named(found.team, "queue.team")),
             recipients: recipients,
             requiredSkills: found.skills,
-            aiSendsUnseen: found.aiSendsUnseen,
+            aiAutoReply: found.aiAutoReply,
             isAIFirst: found.aiFirst,
-            offerTime: offerTime,
+            acceptTimeout: offerTime,
             keepsOpen: found.keepOpen,
             signature: found.signature,
             overrides: try overrides(of: found),
-            absentTime: absentTime,
-            helpers: found.helpers.map { PrincipalID($0) },
+            unassignAfter: absentTime,
+            supervisors: found.supervisors.map { UserID($0) },
             hasAssistant: found.aiAgent,
             assignsChatsOnly: found.chatsOnly
         )
@@ -51,7 +53,7 @@ extension DirectoryService {
     private func overrides(of queue: Queue) throws(WireError) -> RuleOverrides {
         try checkTargets(of: queue)
         let given = QueueRule.allCases.map { NamedValue($0.rawValue, queue[$0]) }
-        let pairs = try ServiceRules.checked(given, now: context.clock.now()) {
+        let pairs = try QueueRuleSync.checked(given, now: context.clock.now()) {
             "queue.\($0.field)"
         }
         do throws(SystemRefusal) {
@@ -99,7 +101,7 @@ extension DirectoryService {
         let isSame =
             before?.overrides == queue.overrides && before?.keepsOpen == queue.keepsOpen
             && before?.team == queue.team
-        if !isSame { await ServiceRules.notifyAll(context) }
+        if !isSame { await QueueRuleSync.notifyAll(context) }
     }
 
     /// Closes the queue to new cases in all shards. Then removes it if it has no active cases, or

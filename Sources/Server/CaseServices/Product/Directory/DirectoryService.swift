@@ -6,7 +6,7 @@ import Primitives
 import RPC
 import RPCServer
 
-/// Implements `casecluster.v1.Directory`, which manages principals, teams, queues and tokens. Every
+/// Implements `casecluster.v1.Directory`, which manages users, teams, queues and tokens. Every
 /// change is a system group command.
 struct DirectoryService: Sendable {
     static let name = "casecluster.v1.Directory"
@@ -19,8 +19,8 @@ struct DirectoryService: Sendable {
     func register(in router: inout RPCRouter) {
         registerServedItems(in: &router)
         registerViews(in: &router)
-        context.change(&router, DirectoryMethods.putPrincipal, putPrincipal)
-        remove(&router, DirectoryMethods.removePrincipal) { .removePrincipal(PrincipalID($0)) }
+        context.change(&router, DirectoryMethods.putUser, putUser)
+        remove(&router, DirectoryMethods.removeUser) { .removeUser(UserID($0)) }
         put(&router, DirectoryMethods.putTeam) { (team: Team) throws(WireError) -> TeamRecord in
             TeamRecord(id: TeamID(try named(team.name, "team.name")), title: team.displayName)
         }
@@ -33,7 +33,7 @@ struct DirectoryService: Sendable {
         context.change(&router, DirectoryMethods.issueToken, issueToken)
         context.change(&router, DirectoryMethods.setLogo, setLogo)
         context.change(&router, DirectoryMethods.rotateTokenKey, rotateTokenKey)
-        router.unary(DirectoryMethods.here) { [context] request, reply in
+        router.unary(DirectoryMethods.heartbeat) { [context] request, reply in
             context.answering(reply) { actor throws(WireError) in
                 guard actor.role.isStaff else { throw .forbidden(actor.role, needs: "staff") }
                 do throws(RequestError) {
@@ -41,7 +41,7 @@ struct DirectoryService: Sendable {
                     let id = isTyping ? try CaseID(field: "case_id", request.caseIDText) : nil
                     context.presence.acted(actor, on: id)
                 } catch { throw WireError(error) }
-                reply.complete(HereResponse())
+                reply.complete(HeartbeatResponse())
             }
         }
         router.unary(DirectoryMethods.signIn, calling: signIn)
@@ -52,18 +52,18 @@ struct DirectoryService: Sendable {
                 guard let only = actor.onlyCase else {
                     // A customer who has proved an address need not be in the directory.
                     let customer = ContactURI.address(in: actor.id.rawValue).map { _ in
-                        DirectoryEntry(
+                        UserRecord(
                             id: actor.id,
                             role: .requester,
                             contacts: [actor.id.rawValue]
                         )
                     }
-                    guard let me = state.principal(actor.id) ?? customer else {
+                    guard let me = state.user(actor.id) ?? customer else {
                         throw .unauthenticated
                     }
-                    var answer = Principal(me, state, context.presence)
-                    answer.centre =
-                        me.role == .requester ? state.companyName : state.settings.centreName
+                    var answer = User(me, state, context.presence)
+                    answer.company =
+                        me.role == .requester ? state.companyName : state.settings.companyName
                     if me.role == .requester { answer.brand = state.brand }
                     answer.restoreStage = state.restoreStage
                     if me.isAdmin { answer.setup = state.setupProgress }
@@ -72,28 +72,28 @@ struct DirectoryService: Sendable {
                     return complete(reply, with: answer)
                 }
                 reply.complete(
-                    Principal.with {
+                    User.with {
                         $0.name = actor.id.rawValue
                         $0.role = .requester
                         $0.onlyCase = only.description
                         // A session opened through a link in a mail gets its own key for encrypting
                         // drafts. It cannot decrypt the drafts of the customer's regular sessions.
-                        let reader = PrincipalID("\(actor.id.rawValue) \(only)")
+                        let reader = UserID("\(actor.id.rawValue) \(only)")
                         $0.draftKey = .init(context.seal.draftKey(of: reader))
-                        ($0.centre, $0.brand) = (state.companyName, state.brand)
+                        ($0.company, $0.brand) = (state.companyName, state.brand)
                     }
                 )
             }
         }
-        router.unary(DirectoryMethods.board) { _, reply in
+        router.unary(DirectoryMethods.getDashboard) { _, reply in
             context.answering(reply) { actor throws(WireError) in
                 guard actor.role.isStaff || context.isAdmin(actor) || actor.role == .reviewer else {
                     throw .forbidden(actor.role, needs: "staff, or an admin")
                 }
-                assignments.board { reply.answer($0) { BoardResponse($0) } }
+                assignments.dispatchStatus { reply.answer($0) { Dashboard($0) } }
             }
         }
-        list(&router, DirectoryMethods.listPrincipals, build: principals)
+        list(&router, DirectoryMethods.listUsers, build: users)
         list(&router, DirectoryMethods.listTeams, TeamRecord.self, into: \.teams)
         list(&router, DirectoryMethods.listQueues, WorkQueue.self, into: \.queues)
         list(&router, DirectoryMethods.listTokens, onlyForManagers: true) { state, page, _ in
@@ -122,26 +122,26 @@ struct DirectoryService: Sendable {
         _: Actor
     ) throws(WireError) -> SystemChange<DirectoryReceipt> {
         let type = MailFile.viewableType(of: request.content) ?? ""
-        let logo = LogoRecord(mediaType: type, content: request.content)
+        let logo = LogoRecord(contentType: type, content: request.content)
         let command: SystemCommand = request.content.isEmpty ? .removeLogo : .put(logo)
         return SystemChange(command: command) { DirectoryReceipt($0) }
     }
 
     /// A page of people. Only managers see customers and contact details. An integration also sees
     /// the staff's email addresses, by which it finds them in another system.
-    @Sendable func principals(
+    @Sendable func users(
         _ state: SystemState,
         _ page: ItemPage,
         _ actor: Actor
-    ) -> ListPrincipalsResponse {
+    ) -> ListUsersResponse {
         let seesAll = isManager(actor)
         return page.cut(
-            seesAll ? state.principals : state.principals.filter(\.role.isStaff),
+            seesAll ? state.users : state.users.filter(\.role.isStaff),
             of: state,
-            into: \.principals,
+            into: \.users,
             name: { $0.name },
             render: { entry in
-                var shown = Principal(seesAll ? entry : entry.asColleague, state, context.presence)
+                var shown = User(seesAll ? entry : entry.asColleague, state, context.presence)
                 if actor.role == .integration { shown.email = entry.email }
                 return shown
             }
@@ -150,24 +150,24 @@ struct DirectoryService: Sendable {
 
     /// Returns the staff with one of `names`, and just enough others to show which teams have further
     /// members, and which have somebody who can own a case.
-    func principals(_ state: SystemState, named names: Set<String>) -> [Principal] {
+    func users(_ state: SystemState, named names: Set<String>) -> [User] {
         var teamsByOwning: [Bool: Set<TeamID>] = [:]
-        var found: [Principal] = []
-        for entry in state.principals where entry.role.isStaff {
+        var found: [User] = []
+        for entry in state.users where entry.role.isStaff {
             if !names.contains(entry.id.rawValue) {
                 let owns = entry.role.isPerson
                 guard teamsByOwning[owns]?.isSuperset(of: entry.teams) != true
                 else { continue }
                 teamsByOwning[owns, default: []].formUnion(entry.teams)
             }
-            found.append(Principal(entry.asColleague, state, context.presence))
+            found.append(User(entry.asColleague, state, context.presence))
         }
         return found
     }
 
     @Sendable
-    private func putPrincipal(
-        _ request: PutPrincipalRequest,
+    private func putUser(
+        _ request: PutUserRequest,
         _ actor: Actor
     ) throws(WireError) -> SystemChange<DirectoryReceipt> {
         let entry = try self.entry(for: try request.requiredItem())
@@ -175,15 +175,15 @@ struct DirectoryService: Sendable {
         if context.isAdmin(actor) {
             try request.checkRename(to: entry, in: context.system.machine.state)
         }
-        return SystemChange(command: .putPrincipal(entry), answer: DirectoryReceipt.init)
+        return SystemChange(command: .putUser(entry), answer: DirectoryReceipt.init)
     }
 
-    private func entry(for found: Principal) throws(WireError) -> DirectoryEntry {
-        guard let role = found.role else { throw .invalid("principal.role", "is required") }
+    private func entry(for found: User) throws(WireError) -> UserRecord {
+        guard let role = found.role else { throw .invalid("user.role", "is required") }
         var contacts: [String] = []
-        for (position, address) in found.addresses.enumerated() {
+        for (position, address) in found.emails.enumerated() {
             guard let uri = ContactURI.mail(address) else {
-                throw WireError.invalid("principal.addresses[\(position)]", "is not a mail address")
+                throw WireError.invalid("user.addresses[\(position)]", "is not a mail address")
             }
             contacts.append(uri)
         }
@@ -191,28 +191,28 @@ struct DirectoryService: Sendable {
             let number = PhoneNumber.normalized(phone, countryCode: countryCode)
             guard let uri = number.flatMap({ ContactURI.phone($0) }) else {
                 throw WireError.invalid(
-                    "principal.phones[\(position)]",
+                    "user.phones[\(position)]",
                     "is not a telephone number (a national one needs the setting country-code)"
                 )
             }
             contacts.append(uri)
         }
-        try EmailNames.check(found.signature, field: "principal.signature")
-        return DirectoryEntry(
-            id: PrincipalID(try named(found.name, "principal.name")),
+        try EmailNames.check(found.signature, field: "user.signature")
+        return UserRecord(
+            id: UserID(try named(found.name, "user.name")),
             role: role,
             title: found.displayName,
             teams: found.teams.map { TeamID($0) },
             queues: found.queues.map { QueueID($0) },
             contacts: contacts,
             skills: found.skills,
-            caseMaximum: found.maximum,
+            caseLimit: found.caseLimit,
             hasAdminPermission: found.admin,
             email: found.email,
             phones: role == .requester
                 ? [] : found.phones.map { CallParty($0, countryCode: countryCode).text },
             hasEmailNotifications: found.emailNotifications,
-            language: try knownLanguage(found.language, field: "principal.language"),
+            language: try knownLanguage(found.language, field: "user.language"),
             signature: found.signature
         )
     }
@@ -228,7 +228,7 @@ struct DirectoryService: Sendable {
             throw WireError.invalid("presence", "must be available, away or offline")
         }
         let isMe = request.name.isEmpty || request.name == "me"
-        let id = isMe ? actor.id : PrincipalID(request.name)
+        let id = isMe ? actor.id : UserID(request.name)
         if id == actor.id && presence == .offline {
             context.presence.left(id)
         } else {
@@ -249,12 +249,12 @@ struct DirectoryService: Sendable {
         let token = NewToken(
             id: TokenSecret.makeID(),
             secretHash: secret.hash,
-            principal: PrincipalID(try named(request.principal, "principal")),
+            user: UserID(try named(request.user, "user")),
             expiresAt: try expiry(
-                request.signsInOnce && request.lifetime.isEmpty
+                request.singleUse && request.lifetime.isEmpty
                     ? Self.signInLifetime : request.lifetime
             ),
-            kind: request.signsInOnce ? .signIn : .access,
+            kind: request.singleUse ? .signIn : .access,
             name: request.name
         )
         return SystemChange(command: .issueToken(token)) { [context] receipt in
@@ -285,9 +285,9 @@ extension DirectoryReceipt {
     }
 }
 
-extension DirectoryEntry {
+extension UserRecord {
     /// The entry without its contact details, as shown to other staff.
-    fileprivate var asColleague: DirectoryEntry {
+    fileprivate var asColleague: UserRecord {
         var entry = self
         entry.contacts = []
         entry.email = ""

@@ -54,7 +54,7 @@ extension DirectoryService {
         let new = NewToken(
             id: session.derivedID,
             secretHash: session.hash,
-            principal: actor.id,
+            user: actor.id,
             expiresAt: end,
             kind: .session,
             begunWith: token.id
@@ -70,14 +70,14 @@ extension DirectoryService {
 
     /// Completes a `Me` call. First renews the session of a person who could not get a new link by
     /// email, so that nobody who keeps working is locked out.
-    func complete(_ reply: MessageReply<Principal>, with me: Principal) {
+    func complete(_ reply: MessageReply<User>, with me: User) {
         let (state, now) = (context.system.machine.state, context.clock.now())
         let end = now + SystemLimits.sessionLife
         guard me.role != .requester,
             let hash = reply.context.metadata["authorization"].flatMap(BearerToken.hash),
             let session = state.token(ofHash: hash), let expiresAt = session.expiresAt,
             expiresAt + SystemLimits.sessionRenewalInterval <= end, state.isRenewable(session),
-            me.email.isEmpty || state.linkObstacle != nil
+            me.email.isEmpty || state.linkNotSentReason != nil
         else { return reply.complete(me) }
         context.proposeSystem(.renewSession(session.id), by: nil, scope: nil) { result in
             // After a failure the session is still valid, and the next call tries again.
@@ -121,15 +121,15 @@ extension DirectoryService {
 
 extension ServiceContext {
     /// Ends the sessions and the unused sign-in links of a customer, who has these identities.
-    func endSessions(ofCustomer identities: [PrincipalID]) async throws {
+    func endSessions(ofCustomer identities: [UserID]) async throws {
         try await catchUpDirectory()
         let state = system.machine.state
-        let accounts = identities.compactMap { state.principal($0) }.filter {
+        let accounts = identities.compactMap { state.user($0) }.filter {
             $0.role == .requester
         }
         let contacts = identities.map(\.rawValue) + accounts.flatMap(\.contacts)
         for contact in contacts.sortedOnce where ContactURI.address(in: contact) != nil {
-            let customer = EndedSessions.customer(PrincipalID(contact))
+            let customer = EndedSessions.customer(UserID(contact))
             try await proposeSystem(.endCustomerSessions(customer, only: nil))
         }
         for token in accounts.flatMap({ state.tokens(of: $0.id) })

@@ -30,11 +30,11 @@ package struct TokenSecret {
     }
 
     /// Describes this secret to the directory as a one-time sign-in token.
-    func signIn(_ principal: PrincipalID, until end: Timestamp) -> NewToken {
+    func signIn(_ user: UserID, until end: Timestamp) -> NewToken {
         NewToken(
             id: derivedID,
             secretHash: hash,
-            principal: principal,
+            user: user,
             expiresAt: end,
             kind: .signIn
         )

@@ -31,7 +31,7 @@ struct WidgetService: Sendable {
         }
         let key = Hex.encode(ServiceContext.randomBytes(Self.signingKeyBytes))
         widget.signingKey = try context.secretKeys.seal(key)
-        widget.definition.keyMadeAtMs = context.clock.now().rawValue
+        widget.definition.keyCreatedAtMs = context.clock.now().rawValue
         _ = try await withCheckedThrowingContinuation { continuation in
             // The condition keeps this copy of the widget from undoing another admin's change.
             context.proposeSystem(

@@ -8,7 +8,7 @@ import Primitives
 import ShardRuntime
 
 /// Runs commands that assign a case. Each first reserves capacity for one more case with the
-/// coordinator, so that the new owner's case limit is not exceeded.
+/// coordinator, so that the new assignee's case limit is not exceeded.
 struct Assignments: Sendable {
     /// The timeout for reaching the coordinator, long enough for a failover.
     static let timeoutMilliseconds: Int64 = 5_000
@@ -18,7 +18,7 @@ struct Assignments: Sendable {
     let context: ServiceContext
     let coordinator: CoordinatorHost
 
-    /// Proposes a command on a case. If the command must respect the new owner's limit on cases,
+    /// Proposes a command on a case. If the command must respect the new assignee's limit on cases,
     /// first asks the coordinator to reserve room for one more case.
     func propose(
         _ command: CaseCommand,
@@ -31,7 +31,7 @@ struct Assignments: Sendable {
             reply = { result in answer(result.mapError { $0.namingPart(of: command) }) }
         }
         guard command.needsCapacity, let id = command.target,
-            context.system.machine.state.agentFacts(command.candidate) != nil
+            context.system.machine.state.agentInfo(command.candidate) != nil
         else { return context.proposeCase(command, scope: scope, to: shard, reply: reply) }
         let deadline = NIODeadline.now() + .milliseconds(Self.timeoutMilliseconds)
         reserve(id, command, scope, shard, by: deadline, reply)
@@ -45,16 +45,16 @@ struct Assignments: Sendable {
         by deadline: NIODeadline,
         _ reply: @escaping @Sendable (Result<CaseReceipt, WireError>) -> Void
     ) {
-        let owner = command.assignment?.owner?.id
-        let question = CoordinatorQuestion.room(command.candidate, id, from: owner)
-        ask(question, by: deadline) { (result: Result<AssignmentFacts, WireError>) in
+        let assignee = command.assignment?.assignee?.id
+        let question = CoordinatorQuestion.capacity(command.candidate, id, from: assignee)
+        ask(question, by: deadline) { (result: Result<AssignmentContext, WireError>) in
             switch result {
             case .failure(let error): reply(.failure(error))
             case .success(let facts):
                 var command = command
-                command.assignment = command.assignment ?? AssignmentFacts()
+                command.assignment = command.assignment ?? AssignmentContext()
                 command.assignment?.capacity = facts.capacity
-                command.assignment?.owner = facts.owner
+                command.assignment?.assignee = facts.assignee
                 execute(id, command, scope, shard, by: deadline, reply)
             }
         }
@@ -99,20 +99,20 @@ struct Assignments: Sendable {
     }
 
     /// Fetches the dispatch board: each agent's case count, and the waiting cases.
-    func board(
+    func dispatchStatus(
         by deadline: NIODeadline = .now() + .milliseconds(timeoutMilliseconds),
-        _ reply: @escaping @Sendable (Result<DispatchBoard, WireError>) -> Void
+        _ reply: @escaping @Sendable (Result<DispatchStatus, WireError>) -> Void
     ) {
-        ask(.board, by: deadline, reply)
+        ask(.status, by: deadline, reply)
     }
 
     /// Tells the coordinator that `reader` is viewing a case, and returns the other viewers.
     func viewers(
-        _ reader: PrincipalID,
+        _ reader: UserID,
         at id: CaseID,
-        _ reply: @escaping @Sendable (Result<LookerNames, WireError>) -> Void
+        _ reply: @escaping @Sendable (Result<ViewerNames, WireError>) -> Void
     ) {
-        ask(.look(reader, id), by: .now(), reply)
+        ask(.view(reader, id), by: .now(), reply)
     }
 
     private func ask<Answer: ProtoMessage & Sendable>(

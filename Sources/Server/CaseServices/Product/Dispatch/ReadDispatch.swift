@@ -4,7 +4,7 @@ import CaseStore
 import Primitives
 
 extension ReadDispatch: ShardQuery {
-    func read(_ shard: ShardReader) throws -> DispatchPage { try shard.dispatch(from: place) }
+    func read(_ shard: ShardReader) throws -> DispatchPage { try shard.dispatch(from: cursor) }
 }
 
 extension ServiceContext {
@@ -14,7 +14,7 @@ extension ServiceContext {
         from place: DispatchCursor,
         _ reply: @escaping @Sendable (DispatchPage?) -> Void
     ) {
-        query(ReadDispatch(place: place), of: shards[Int(shard.rawValue)]) { result in
+        query(ReadDispatch(cursor: place), of: shards[Int(shard.rawValue)]) { result in
             if case .success(let page) = result { reply(page) } else { reply(nil) }
         }
     }

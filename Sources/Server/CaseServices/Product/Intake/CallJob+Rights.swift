@@ -27,17 +27,17 @@ extension CallJob {
             return true
         }
         let number = call.customer.validNumber ?? ""
-        if record.channel == .call, record.requester.phone == number { return true }
+        if record.channel == .phone, record.requester.phone == number { return true }
         guard !number.isEmpty else { return false }
         let callers = context.requesters(of: [job.senderActor.id])
-        if callers.contains(record.requester.principal) { return true }
-        let owners = context.requesters(of: [record.requester.principal])
+        if callers.contains(record.requester.identity) { return true }
+        let assignees = context.requesters(of: [record.requester.identity])
         guard let profile = try await context.customer(of: job.senderActor.id).profile,
             let caller = profile.identities.firstIndex(where: { callers.contains($0) }),
-            let owner = profile.identities.firstIndex(where: { owners.contains($0) })
+            let assignee = profile.identities.firstIndex(where: { assignees.contains($0) })
         else { return false }
         // The later of the two identities has made the tie.
-        let later = profile.identities[max(caller, owner)]
+        let later = profile.identities[max(caller, assignee)]
         guard let author = profile.author(of: later).flatMap({ state.actor($0) }) else {
             return false
         }
@@ -49,7 +49,7 @@ extension CallJob {
         guard let worker = record.firstWorker else { return false }
         if worker == author.id { return true }
         guard let first = record.calls?[call.id]?.dialledNumbers.first,
-            let team = state.queueFacts(forRecipients: [first], channel: .call)?.team
+            let team = state.queueRef(forRecipients: [first], channel: .phone)?.team
         else { return false }
         return author.teams.contains(team) && state.actor(worker)?.teams.contains(team) == true
     }
@@ -57,7 +57,7 @@ extension CallJob {
 
 extension ProfileRecord {
     /// The member of staff who has added the identity. Nil for the one with which the profile began.
-    fileprivate func author(of identity: PrincipalID) -> PrincipalID? {
+    fileprivate func author(of identity: UserID) -> UserID? {
         let fields = [ProfileEvent.Subject.identity.rawValue, ProfileEvent.Subject.merge.rawValue]
         return history.last { fields.contains($0.field) && $0.to == identity.rawValue }?.by
     }

@@ -24,7 +24,7 @@ extension CallJob {
     }
 
     /// The agent who answers, or who calls out.
-    var agent: AgentFacts? {
+    var agent: AgentInfo? {
         var found = state.staff(calledBy: call.staffSide)
         if call.event == .answer {
             let phone = call.answering == .withheld ? call.dialled : call.answering
@@ -32,33 +32,33 @@ extension CallJob {
             // An outgoing call reaches a colleague's phone only by a transfer.
             found = call.direction == .outbound ? answerer ?? found : found ?? answerer
         }
-        return found.flatMap { state.agentFacts($0.id) }
+        return found.flatMap { state.agentInfo($0.id) }
     }
 
     /// The agent who calls out, or whose own number was dialled.
-    private var phoneOwner: AgentFacts? {
+    private var phoneOwner: AgentInfo? {
         guard call.direction != .outbound else { return agent }
         guard houseQueue == nil else { return nil }
-        return state.staff(withPhone: call.dialled.text).flatMap { state.agentFacts($0.id) }
+        return state.staff(withPhone: call.dialled.text).flatMap { state.agentInfo($0.id) }
     }
 
     /// The queue that the request names, or that has our end's number.
-    private var houseQueue: QueueFacts? {
+    private var houseQueue: QueueRef? {
         job.isRoutedByAddress ? queue(at: call.house) : job.queue
     }
 
     /// The queue of the call's own case.
-    var queue: QueueFacts {
-        let (house, owner) = (houseQueue, phoneOwner)
+    var queue: QueueRef {
+        let (house, assignee) = (houseQueue, phoneOwner)
         // An agent may call out under another team's number.
-        if let house, !job.isRoutedByAddress || owner?.teams.contains(house.team) != false {
+        if let house, !job.isRoutedByAddress || assignee?.teams.contains(house.team) != false {
             return house
         }
-        return owner.flatMap { state.homeQueue(of: $0.id) } ?? house ?? job.queue
+        return assignee.flatMap { state.homeQueue(of: $0.id) } ?? house ?? job.queue
     }
 
-    private func queue(at party: CallParty) -> QueueFacts? {
-        state.allQueueFacts(forRecipients: [party.text], channel: .call).first
+    private func queue(at party: CallParty) -> QueueRef? {
+        state.allQueueRefs(forRecipients: [party.text], channel: .phone).first
     }
 
     // MARK: Transfers
@@ -69,10 +69,10 @@ extension CallJob {
     }
 
     /// Returns the queue to which this later event transfers a call of `record`, if it does.
-    func transferQueue(on record: CaseRecord) -> QueueFacts? {
+    func transferQueue(on record: CaseRecord) -> QueueRef? {
         let known = record.calls?[call.id]
         var numbers = known?.dialledNumbers ?? []
-        if call.endedAt != nil, record.channel == .call {
+        if call.endedAt != nil, record.channel == .phone {
             numbers = record.channelInfo.filter { $0.name == "to" }.map(\.value) + numbers
         }
         // Events may go on naming an earlier number, so only a new leg returns to one.
@@ -92,7 +92,7 @@ extension CallJob {
 
     static var latestCases: CaseQuery {
         var query = CaseQuery(scope: nil)
-        (query.sort, query.limit) = (.liveFirst, casesMax)
+        (query.sort, query.limit) = (.activeFirst, casesMax)
         return query
     }
 
@@ -130,12 +130,14 @@ extension CallJob {
 
     /// Whether the case is with the call's team. A call to another team is about something else.
     private func isOfTeam(_ record: CaseRecord) -> Bool {
-        let owner = phoneOwner
-        if let owner, owner.teams.contains(record.team) || record.owner == owner.id { return true }
+        let assignee = phoneOwner
+        if let assignee, assignee.teams.contains(record.team) || record.assignee == assignee.id {
+            return true
+        }
         // Several teams may show one number, so an agent's call is never another team's.
-        if call.direction == .outbound, owner?.role == .agent { return false }
+        if call.direction == .outbound, assignee?.role == .agent { return false }
         // A supervisor without a team, or an unknown phone, may call about any case.
-        if call.direction == .outbound, houseQueue == nil, owner?.teams.isEmpty != false {
+        if call.direction == .outbound, houseQueue == nil, assignee?.teams.isEmpty != false {
             return true
         }
         // A trigger may have sent this number's earlier call to another team.

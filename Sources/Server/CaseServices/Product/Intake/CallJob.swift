@@ -42,7 +42,7 @@ struct CallJob: Sendable {
     /// Reports a whole call to the case that has got its record, unless the record says no more
     /// than that a customer waits in a case of their own. `isContinued` is true for a later record.
     func follow(_ response: SubmitResponse, isContinued: Bool) async throws -> SubmitResponse {
-        guard let id = response.caseID, let shard = context.shard(of: id),
+        guard let id = response.id, let shard = context.shard(of: id),
             let record = try await job.read(id)
         else { return response }
         var report = report(from: nil)
@@ -86,9 +86,9 @@ struct CallJob: Sendable {
     /// Describes the customer. `cases` are theirs, newest first.
     private func caller(among cases: [CaseRecord]) async throws -> Caller {
         let t = state.settings.language(preferring: nil)
-        let (principal, phone) = (job.senderActor.id, call.customer.validNumber ?? "")
+        let (user, phone) = (job.senderActor.id, call.customer.validNumber ?? "")
         let isOutbound = call.direction == .outbound
-        let known = context.directory.details(of: principal)
+        let known = context.directory.details(of: user)
         let names: [String] = [
             await job.profileName(),
             known.name.isEmpty ? try await name(among: cases) : known.name,
@@ -99,9 +99,9 @@ struct CallJob: Sendable {
         let missed: String = phone.isEmpty ? t("Missed call: \(name)") : t("Call back: \(name)")
         return Caller(
             requester: Requester(
-                principal: principal,
+                identity: user,
                 name: name,
-                address: known.address,
+                email: known.address,
                 phone: phone
             ),
             titles: CallTitles(plain: plain, callBack: missed),
@@ -122,8 +122,8 @@ struct CallJob: Sendable {
         }
         if let found = name(cases) { return found }
         // A profile without a name of its own shows that of its emails.
-        let named = cases.filter { !$0.isUnverified && $0.channel != .call }.map(\.requester)
-            .first { !$0.name.isEmpty && $0.name != $0.address && $0.name != number }
+        let named = cases.filter { !$0.isUnverified && $0.channel != .phone }.map(\.requester)
+            .first { !$0.name.isEmpty && $0.name != $0.email && $0.name != number }
         if let named { return named.name }
         // The number may stand on a case that began as an email. Only a search finds that.
         let query = TextQuery(filter: Self.latestCases, customer: SearchTerm.terms(in: number))
@@ -171,7 +171,7 @@ struct CallJob: Sendable {
         var new = NewCase(
             title: caller.titles.plain,
             requester: caller.requester,
-            channel: .call,
+            channel: .phone,
             channelInfo: caller.channelInfo,
             firstMessage: CaseMessage(text: "", interaction: beginning),
             queue: caller.queue
@@ -235,7 +235,7 @@ struct CallJob: Sendable {
     private func respond(
         _ id: CaseID,
         _ outcome: SubmitOutcome,
-        after former: PrincipalID? = nil
+        after former: UserID? = nil
     ) async throws -> SubmitResponse {
         guard let record = try await job.read(id) else { throw WireError.notFound }
         if let known = record.calls?[call.id], at + PresenceLog.contactTime > context.clock.now() {
@@ -251,7 +251,7 @@ struct CallJob: Sendable {
 
     private func response(_ record: CaseRecord, _ outcome: SubmitOutcome) -> SubmitResponse {
         .with {
-            ($0.caseIDText, $0.outcome) = (record.id.description, outcome)
+            ($0.idText, $0.outcome) = (record.id.description, outcome)
             $0.number = record.number
             ($0.externalKey, $0.status) = (job.key, record.status)
         }

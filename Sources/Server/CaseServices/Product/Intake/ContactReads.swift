@@ -51,15 +51,15 @@ extension ReadContactLines: ShardQuery {
     }
 }
 
-extension ListRefusedMails: ShardQuery {
-    typealias Answer = RefusedResponse
+extension ListRejectedEmails: ShardQuery {
+    typealias Answer = ListRejectedResponse
 
-    func read(_ shard: ShardReader) throws -> RefusedResponse {
-        let mails = try shard.refusedMails(through: through, limit: limit)
+    func read(_ shard: ShardReader) throws -> ListRejectedResponse {
+        let mails = try shard.rejectedEmails(through: through, limit: limit)
         return .with {
-            $0.mails = mails.map { at, mail in
+            $0.emails = mails.map { at, mail in
                 .with {
-                    $0.atMs = at.rawValue
+                    $0.createdAtMs = at.rawValue
                     $0.from = mail.from
                     $0.reason = mail.reason
                 }
@@ -100,7 +100,7 @@ extension ReadLatestMail: ShardQuery {
             ).filter { entry in
                 guard entry.number > record.publicAfter else { return false }
                 if case .repliesUnseen = entry.event { return true }
-                return !entry.isStaffOnly
+                return !entry.isInternal
             }
             for mail in entries.lazy.compactMap({ $0.event.outgoingMail?.mail })
             where mail.sentAt >= max(since, latest?.sentAt ?? .zero) && isFor(mail) {

@@ -7,7 +7,7 @@ extension IncomingContact {
     mutating func relate(to state: SystemState) {
         guard let from = origin?.from else { return }
         func isOurs(_ address: String) -> Bool {
-            state.isOwn(address: address) || state.settings.mailForms.contains(address)
+            state.isOwn(address: address) || state.settings.emailForms.contains(address)
         }
         let addressees = origin?.addressees ?? []
         let isInCc =
@@ -15,7 +15,7 @@ extension IncomingContact {
         // After a blind copy the other recipients do not know of us, so replies must not reach them.
         if copies.contains(where: isOurs) { copies.removeAll(where: isOurs) } else { copies = [] }
         origin?.isOwnAddress = state.isOwn(address: from)
-        let centre = MailCentre(domains: state.mailDomains)
+        let centre = MailSetup(domains: state.mailDomains)
         guard !isForged, centre.isOwnDomain(of: from) else { return }
         origin?.forwarded = ForwardedSender(subject: title, text: fullText, centre: centre)
         guard isInCc, isOwnWord, automatic == .none else { return }

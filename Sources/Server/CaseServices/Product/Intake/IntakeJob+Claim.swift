@@ -105,7 +105,7 @@ extension IntakeJob {
     private func recordThread(_ id: CaseID) async throws {
         // Another CaseCluster's IDs have our format too, and their thread is remembered.
         guard let root = contact.references.first,
-            SentMail(messageID: root)?.isGenuine(secret: secret) != true
+            OutboundMessageID(messageID: root)?.isGenuine(secret: secret) != true
         else { return }
         let shard = context.shard(of: scope(root))
         let claim = ShardRequest.claim(key: root, channel: Self.threads, contentHash: .zero)
@@ -119,6 +119,6 @@ extension IntakeJob {
     }
 
     /// The namespace in which `recordThread` stores each mail thread's first Message-ID. The
-    /// Message-IDs of received mails are stored under another principal, so the two cannot collide.
-    static let threads = PrincipalID(IdempotencyScope.channelPrefix + "threads")
+    /// Message-IDs of received mails are stored under another user, so the two cannot collide.
+    static let threads = UserID(IdempotencyScope.channelPrefix + "threads")
 }

@@ -32,7 +32,7 @@ extension IntakeJob {
                 try await reportFailure(on: receipt.id)
                 try await self.record(receipt.id)
                 let isCustomers = self.senderRole(on: record, saying: text) == .customer
-                let outcome: SubmitOutcome = isCustomers ? .commented : .attached
+                let outcome: SubmitOutcome = isCustomers ? .replied : .attached
                 return try await respond(receipt.id, outcome, duplicate: true)
             }
         }
@@ -130,7 +130,7 @@ extension IntakeJob {
             on: record,
             names: senderNames,
             answersOurs: !answered(on: record.id).isEmpty,
-            provesAddress: addressee == record.requester.principal,
+            provesAddress: addressee == record.requester.identity,
             isOurs: context.system.machine.state.isOwn(address: contact.writtenFrom),
             isContinued: continues && begun != nil
         )
@@ -153,7 +153,7 @@ extension IntakeJob {
         if contact.origin?.proof != .proved,
             !believesFrom || isByID && (answered(on: record.id).isEmpty || answersForward)
         {
-            let known = record.copies.map { $0.lowercased() }
+            let known = record.cc.map { $0.lowercased() }
             message.interaction?.info.removeAll {
                 $0.name == Interaction.copy && !known.contains($0.value.lowercased())
             }
@@ -163,11 +163,11 @@ extension IntakeJob {
             if begun == nil {
                 sender.answersOurEmail = record.isUnverified
             } else if record.isUnverified {
-                (sender.onlyCase, sender.aliases) = (record.id, [record.requester.principal])
+                (sender.onlyCase, sender.aliases) = (record.id, [record.requester.identity])
             } else {
-                sender.id = record.requester.principal
+                sender.id = record.requester.identity
             }
-            return (sender, .comment(message), .commented)
+            return (sender, .reply(message), .replied)
         }
         message.from = contact.writtenFrom
         let isNote = senderRole == .nobody
@@ -181,6 +181,6 @@ extension IntakeJob {
         guard !isNote else { return (intakeActor, .automaticReply(message), .attached) }
         var actor = intakeActor
         if senderRole != .stranger { actor.onlyCase = record.id }
-        return (actor, .comment(message), .attached)
+        return (actor, .reply(message), .attached)
     }
 }

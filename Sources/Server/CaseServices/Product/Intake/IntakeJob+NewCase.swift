@@ -42,9 +42,9 @@ extension IntakeJob {
             title: title == contact.sender.displayName ? name : title,
             requester: customer
                 ?? Requester(
-                    principal: isAddressClaimed ? .unverified(address.value) : sender,
+                    identity: isAddressClaimed ? .unverified(address.value) : sender,
                     name: name,
-                    address: address.kind == .email ? address.value : known.address,
+                    email: address.kind == .email ? address.value : known.address,
                     phone: address.kind == .phone ? address.value : ""
                 ),
             channel: contact.modelChannel,
@@ -64,7 +64,8 @@ extension IntakeJob {
         if isFollowUp, let ended { new.follow(ended, context.system.machine.state) }
         if !isFollowUp { giveToOutsider(&new) }
         // A second queue's copy of an email exists to reach that queue.
-        var chosen: ChosenValues = isRoutedByAddress && sibling == nil && !isFollowUp ? [] : .queue
+        var chosen: ExplicitValues =
+            isRoutedByAddress && sibling == nil && !isFollowUp ? [] : .queue
         if answersOurEmail { chosen.insert(.notSpam) }
         let outcome = await context.runTriggers(on: &new, saying: contact.text, keeping: chosen)
         if !isFollowUp, new.spam == nil {
@@ -97,16 +98,16 @@ extension IntakeJob {
         guard let origin = contact.origin, let outsider = origin.outsider else { return }
         let address = outsider.address.value
         new.requester = Requester(
-            principal: .unverified(address),
+            identity: .unverified(address),
             name: outsider.displayName,
-            address: address
+            email: address
         )
         new.firstMessage.from = origin.from
         // Anybody can claim a colleague's address. Without proof no further outsider gets our
         // replies, and where a mail server could have proved it, the words are not repeated either.
         let (state, isProved) = (context.system.machine.state, origin.proof == .proved)
-        new.firstMessage.isUnverified = !isProved && !state.settings.trustedMailServers.isEmpty
-        let centre = MailCentre(domains: state.mailDomains)
+        new.firstMessage.isUnverified = !isProved && !state.settings.trustedEmailServers.isEmpty
+        let centre = MailSetup(domains: state.mailDomains)
         let others = contact.copies.filter { isProved || centre.isOwnDomain(of: $0) }
         let copies = (origin.isOwnAddress ? [] : [origin.from]) + others
         let facts = copies.filter { $0 != address }.prefix(CaseLimits.copiesMax)
@@ -126,7 +127,9 @@ extension IntakeJob {
 
     /// True if the email names a Message-ID of ours with its signature, which only a recipient knows.
     private var answersOurEmail: Bool {
-        contact.references.contains { SentMail(messageID: $0)?.isGenuine(secret: secret) == true }
+        contact.references.contains {
+            OutboundMessageID(messageID: $0)?.isGenuine(secret: secret) == true
+        }
     }
 
     /// The sender's Reply-To address, unless it equals the sender's address or belongs to the help
@@ -135,7 +138,7 @@ extension IntakeJob {
         guard let address = contact.origin?.answersTo, !address.isEmpty,
             !context.system.machine.state.isOwn(address: address)
         else { return [] }
-        return [NamedValue(CaseRecord.answersTo, address)]
+        return [NamedValue(CaseRecord.replyTo, address)]
     }
 
     /// The address to send an acknowledgement to, as a URI. Nil if the mail may not get one.
@@ -147,12 +150,12 @@ extension IntakeJob {
         let state = context.system.machine.state
         let address = contact.sender.address.value
         guard contact.channel == .email, contact.automatic == .none, contact.allowsAutomaticAnswer,
-            !contact.isForged, answersTo.isEmpty, state.mailFacts != nil,
+            !contact.isForged, answersTo.isEmpty, state.mailContext != nil,
             !state.isOwn(address: address), contact.origin?.outsider == nil,
             !AutomaticText.echoesAcknowledgement(contact.title),
             // Mail from a web form can name any address as the customer. If trusted mail servers
             // are configured, require proof that the mail came from the help desk's own form.
-            contact.isOwnWord || state.settings.trustedMailServers.isEmpty
+            contact.isOwnWord || state.settings.trustedEmailServers.isEmpty
                 || contact.origin?.proof == .proved
         else { return nil }
         return ContactURI.mail(address)

@@ -17,21 +17,21 @@ extension IntakeJob {
         {
             // The list of refused emails must name no person.
             return try await refuse(
-                RefusedMailRecord(from: "", reason: "answers a notification to staff")
+                RejectedEmailRecord(from: "", reason: "answers a notification to staff")
             )
         }
         guard contact.channel == .email, contact.report == nil else { return try await run() }
         if let response = try await ignoreOwnMail() { return response }
         let response = try await run()
         guard response.duplicate, response.outcome == .created, isRoutedByAddress,
-            let first = try await read(CaseID(field: "case_id", response.caseIDText)),
+            let first = try await read(CaseID(field: "case_id", response.idText)),
             first.status != .deleted
         else { return response }
         // A blind copy names its queue only in the copy that is delivered there.
         let state = context.system.machine.state
         let known = first.channelInfo.filter { $0.name == "to" }.map(\.value)
-        let reached = state.allQueueFacts(forRecipients: known, channel: .email).map(\.id)
-        let named = state.allQueueFacts(
+        let reached = state.allQueueRefs(forRecipients: known, channel: .email).map(\.id)
+        let named = state.allQueueRefs(
             forRecipients: contact.recipients.prefix(Self.recipientsMax).map(\.value),
             channel: .email
         )
@@ -58,7 +58,7 @@ extension IntakeJob {
         let (state, secret) = (context.system.machine.state, self.secret)
         let ids = [contact.externalKey, OutgoingMail.originalID(of: raw) ?? ""]
         guard
-            let sent = ids.compactMap({ SentMail(messageID: $0) })
+            let sent = ids.compactMap({ OutboundMessageID(messageID: $0) })
                 .first(where: { $0.isGenuine(secret: secret) }),
             let shard = context.shard(of: sent.caseID)
         else { return nil }

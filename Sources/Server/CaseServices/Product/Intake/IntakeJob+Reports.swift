@@ -26,12 +26,12 @@ extension IntakeJob {
             // exists, so the report is probably an out-of-office reply.
             contact.writtenFrom != outbound.recipient.lowercased(),
             // After a restore, the same entry number may belong to a different message.
-            SentMail(messageID: outbound.mail.externalKey)?.incarnation == sent.incarnation
+            OutboundMessageID(messageID: outbound.mail.externalKey)?.incarnation == sent.incarnation
         else { return }
         // An integration's reply is no answer that the customer waits for.
         let isOwed =
             outbound.isAnswer
-            && context.system.machine.state.principal(outbound.by)?.role != .integration
+            && context.system.machine.state.user(outbound.by)?.role != .integration
         let failure = DeliveryReport(
             entry: sent.entry,
             recipient: outbound.recipient,
@@ -49,14 +49,14 @@ extension IntakeJob {
     /// Returns the sent mail that a delivery report refers to. Falls back to the case's latest
     /// outgoing mail if the report names only the thread, because some relays drop the mail's
     /// Message-ID.
-    private func mail(of report: MailReport, on id: CaseID) async throws -> SentMail? {
+    private func mail(of report: MailReport, on id: CaseID) async throws -> OutboundMessageID? {
         let sent = answered(on: id)
         guard !sent.isEmpty, let shard = context.shard(of: id) else { return nil }
-        let named = report.mails.compactMap { SentMail(messageID: $0) }
+        let named = report.mails.compactMap { OutboundMessageID(messageID: $0) }
             .first { $0.entry > 0 && sent.contains($0) }
         if let named { return named }
         guard let latest = try await context.query(ReadLatestMail(id: id), of: shard),
-            var mail = SentMail(messageID: latest.externalKey)
+            var mail = OutboundMessageID(messageID: latest.externalKey)
         else { return nil }
         // Use the first match: the report lists the failed recipient before the addresses from the
         // mail's headers.
@@ -70,7 +70,7 @@ extension IntakeJob {
     func caseWritten(to recipients: [String]) async throws -> CaseID? {
         let state = context.system.machine.state
         let addresses = recipients.filter { !state.isOwn(address: $0) }
-        var names: [PrincipalID] = []
+        var names: [UserID] = []
         for address in addresses {
             guard let name = state.requester(forAddress: address) else { continue }
             names += [name] + (state.actor(name)?.aliases ?? [])
@@ -80,22 +80,22 @@ extension IntakeJob {
         let latest = ReadLatestMail(addresses: addresses, requesters: names, since: since)
         let found = try await context.queryAll(latest).compactMap(\.self)
         return found.max { $0.sentAt < $1.sentAt }
-            .flatMap { SentMail(messageID: $0.externalKey)?.caseID }
+            .flatMap { OutboundMessageID(messageID: $0.externalKey)?.caseID }
     }
 
     /// Adds a delivery report that matches none of our sent mails to the list of rejected mails.
     /// Such a report means that someone else has sent mail in our name.
     func refuseReport() async throws -> SubmitResponse {
         try await refuse(
-            RefusedMailRecord(from: contact.writtenFrom, reason: "about no mail of ours")
+            RejectedEmailRecord(from: contact.writtenFrom, reason: "about no mail of ours")
         )
     }
 
     /// Creates no case, and adds the email to the list of refused ones.
-    func refuse(_ mail: RefusedMailRecord) async throws -> SubmitResponse {
+    func refuse(_ mail: RejectedEmailRecord) async throws -> SubmitResponse {
         let result = try await context.propose(.refuseMail(key: key, mail), to: home)
         return .with {
-            $0.outcome = .refused
+            $0.outcome = .rejected
             $0.externalKey = key
             $0.duplicate = result == .success(.duplicate)
         }

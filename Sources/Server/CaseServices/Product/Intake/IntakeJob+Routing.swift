@@ -13,7 +13,7 @@ extension IntakeJob {
     /// access to the case; see `SenderRole`.
     mutating func target() async throws -> CaseRecord? {
         for reference in contact.references.reversed() {
-            let sent = SentMail(messageID: reference)
+            let sent = OutboundMessageID(messageID: reference)
             if let sent, sent.isGenuine(secret: secret), let record = try await read(sent.caseID) {
                 return record
             }
@@ -41,15 +41,15 @@ extension IntakeJob {
     /// The cases that the message names by a tag, or by a Message-ID in our format. Without a valid
     /// signature either may be made up, or come from another CaseCluster.
     var hints: [CaseID] {
-        contact.references.reversed().compactMap { SentMail(messageID: $0)?.caseID }
+        contact.references.reversed().compactMap { OutboundMessageID(messageID: $0)?.caseID }
             + [contact.caseIDHint].compactMap(\.self) + contact.quotedCaseIDs
     }
 
     /// Returns the mails that we sent on this case and that the incoming mail refers to. Only
     /// Message-IDs with a valid signature count, because only real recipients know them.
-    func answered(on id: CaseID) -> [SentMail] {
+    func answered(on id: CaseID) -> [OutboundMessageID] {
         let secret = self.secret
-        return contact.references.compactMap { SentMail(messageID: $0) }
+        return contact.references.compactMap { OutboundMessageID(messageID: $0) }
             .filter { $0.caseID == id && $0.isGenuine(secret: secret) }
     }
 
@@ -76,8 +76,8 @@ extension IntakeJob {
         else { return false }
         let (ours, isProved) = (answered(on: record.id), contact.origin?.proof == .proved)
         // An outsider in Cc or with a forward has our Message-IDs too, and can forge From.
-        let centre = MailCentre(domains: context.system.machine.state.mailDomains)
-        let hasOutsiders = record.copies.contains { !centre.isOwnDomain(of: $0) }
+        let centre = MailSetup(domains: context.system.machine.state.mailDomains)
+        let hasOutsiders = record.cc.contains { !centre.isOwnDomain(of: $0) }
         guard isProved || ours.allSatisfy({ $0.copy == 0 }) && !answersForward,
             believesFrom || !hasOutsiders
         else {
@@ -101,7 +101,7 @@ extension IntakeJob {
     /// False if a trusted mail server could have proved From, and has not.
     var believesFrom: Bool {
         contact.origin?.proof == .proved
-            || context.system.machine.state.settings.trustedMailServers.isEmpty
+            || context.system.machine.state.settings.trustedEmailServers.isEmpty
     }
 
     var secret: [UInt8] { context.system.machine.state.tokenKey }
@@ -147,7 +147,8 @@ extension IntakeJob {
             // If a sender's earlier message was split off into a separate case, their new mail goes
             // there too. The exception is a direct reply to a mail that we sent from this case.
             let answersHere =
-                contact.references.last.flatMap { SentMail(messageID: $0) }?.caseID == record.id
+                contact.references.last.flatMap { OutboundMessageID(messageID: $0) }?.caseID
+                == record.id
             guard senderRole == .stranger || senderRole == .correspondent && !answersHere else {
                 return nil
             }
@@ -155,13 +156,13 @@ extension IntakeJob {
         }
         switch senderRole {
         case .customer, .otherAddress, .nobody:
-            names.append(record.requester.principal)
+            names.append(record.requester.identity)
             links.removeAll { $0.kind == .relatedTo }
         case .correspondent, .stranger: break
         }
         for link in links.suffix(Self.followUpsMax).reversed() {
             guard let next = try await read(link.other), next.status != .deleted else { continue }
-            if names.contains(next.requester.principal) { return next }
+            if names.contains(next.requester.identity) { return next }
         }
         return nil
     }

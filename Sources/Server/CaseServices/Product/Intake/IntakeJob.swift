@@ -15,8 +15,8 @@ struct IntakeJob: Sendable {
     let context: ServiceContext
     let contact: IncomingContact
     var raw: [UInt8]
-    let queue: QueueFacts
-    let alsoFor: [QueueFacts]
+    let queue: QueueRef
+    let alsoFor: [QueueRef]
     let origin: String
     /// The key that identifies this mail, chat or call, such as its Message-ID. If a different
     /// message already uses that key, part of the content hash is appended to make it unique.
@@ -35,14 +35,14 @@ struct IntakeJob: Sendable {
     /// case that received the earlier part.
     var begun: CaseID?
     /// The customer of the case whose email this one answers, if it shows that its sender got that.
-    var addressee: PrincipalID?
+    var addressee: UserID?
 
     init(
         context: ServiceContext,
         contact: IncomingContact,
         raw: [UInt8],
-        queue: QueueFacts,
-        alsoFor: [QueueFacts],
+        queue: QueueRef,
+        alsoFor: [QueueRef],
         origin: String
     ) {
         self.context = context
@@ -54,7 +54,7 @@ struct IntakeJob: Sendable {
         key = contact.externalKey
     }
 
-    var channel: PrincipalID { contact.channelPrincipal }
+    var channel: UserID { contact.channelUser }
 
     func scope(
         _ key: String,
@@ -63,7 +63,7 @@ struct IntakeJob: Sendable {
         // The request hash covers the idempotency key but not the message's content. `claim` has
         // already checked that the key is not reused for different content.
         IdempotencyScope(
-            principal: channel,
+            user: channel,
             method: method,
             key: key,
             requestHash: SHA256Digest(hashing: Array(key.utf8))
@@ -86,7 +86,7 @@ struct IntakeJob: Sendable {
             return try await respond(receipt.id, outcome, duplicate: true)
         }
         if let known, try await holdsContact(known) {
-            return try await respond(known, .commented, duplicate: true)
+            return try await respond(known, .replied, duplicate: true)
         }
         if let begun, let record = try await read(begun) {
             let cases = try await withFollowUps(record)
@@ -102,7 +102,7 @@ struct IntakeJob: Sendable {
             return try await create()
         }
         answersForward = try await namesForward(of: target)
-        if try await answersEmail(of: target) { addressee = target.requester.principal }
+        if try await answersEmail(of: target) { addressee = target.requester.identity }
         return try await join(try await withFollowUps(target), saying: contact.text)
     }
 
@@ -141,7 +141,7 @@ struct IntakeJob: Sendable {
         switch try await propose(command, as: { .claimAndCreate($0, scope(key)) }, to: home) {
         case .success(.created(let receipt)):
             return .with {
-                $0.caseIDText = receipt.id.description
+                $0.idText = receipt.id.description
                 $0.number = receipt.number
                 $0.outcome = .created
                 $0.externalKey = key
@@ -162,10 +162,10 @@ struct IntakeJob: Sendable {
         var command = command
         for file in contact.attachments.prefix(CaseLimits.attachmentsMax).map(Attachment.init) {
             guard let content = contact.files[file.sha256],
-                !command.files.contains(where: { $0.sha256 == file.sha256 })
+                !command.attachments.contains(where: { $0.sha256 == file.sha256 })
             else { continue }
             try await context.store(content, as: file, in: shard)
-            command.files.append(file)
+            command.attachments.append(file)
         }
         let result = try await context.propose(request(command), to: shard)
         // A file stored above is gone again. This happens if a case with an identical file was
@@ -184,7 +184,7 @@ struct IntakeJob: Sendable {
     ) async throws -> SubmitResponse {
         let record = try await read(id)
         return SubmitResponse.with {
-            $0.caseIDText = id.description
+            $0.idText = id.description
             $0.number = record?.number ?? .zero
             $0.outcome = outcome
             $0.duplicate = duplicate

@@ -26,11 +26,14 @@ struct IntakeService: Sendable {
 
     func register(in router: inout RPCRouter) {
         context.serve(&router, IntakeMethods.submit, submit)
-        router.unary(IntakeMethods.refused, calling: refused)
+        router.unary(IntakeMethods.listRejected, calling: refused)
     }
 
     @Sendable
-    private func refused(_ request: RefusedRequest, _ reply: MessageReply<RefusedResponse>) {
+    private func refused(
+        _ request: ListRejectedRequest,
+        _ reply: MessageReply<ListRejectedResponse>
+    ) {
         context.answering(reply) { actor throws(WireError) in
             guard actor.role == .supervisor || context.isAdmin(actor) else {
                 throw .forbidden(actor.role, needs: "a supervisor or an admin")
@@ -41,15 +44,15 @@ struct IntakeService: Sendable {
             guard position[1] <= Int32.max else { throw Paging.badToken }
             let end = Int(position[1]) + paging.size
             let through = Timestamp(rawValue: Int64(position[0]))
-            let query = ListRefusedMails(limit: end + 1, through: through)
+            let query = ListRejectedEmails(limit: end + 1, through: through)
             context.queryAll(query, for: reply.context) { result in
                 reply.answer(result) { shards in
-                    let mails = shards.flatMap(\.mails).sorted { $0.atMs > $1.atMs }
-                    var response = RefusedResponse()
-                    response.mails = Array(mails.prefix(end).dropFirst(end - paging.size))
+                    let mails = shards.flatMap(\.emails).sorted { $0.createdAtMs > $1.createdAtMs }
+                    var response = ListRejectedResponse()
+                    response.emails = Array(mails.prefix(end).dropFirst(end - paging.size))
                     if mails.count > end {
-                        let last = mails[end - 1].atMs
-                        let listed = mails.prefix(end).count { $0.atMs == last }
+                        let last = mails[end - 1].createdAtMs
+                        let listed = mails.prefix(end).count { $0.createdAtMs == last }
                         response.nextPageToken = paging.token(
                             afterNumbers: UInt64(clamping: last),
                             UInt64(listed)
@@ -139,7 +142,7 @@ struct IntakeService: Sendable {
             return try await job.runAfterRestore(restoration)
         }
         let response = try await job.runForAllQueues()
-        if contact.channel != .email { await job.noteTalk(on: response.caseIDText) }
+        if contact.channel != .email { await job.noteTalk(on: response.idText) }
         return response
     }
 
@@ -206,7 +209,7 @@ struct IntakeService: Sendable {
         let state = context.system.machine.state
         let (code, masks) = (state.settings.countryCode, state.settings.masksCardNumbers)
         return try await parsing(bytes: bytes.count + voicemail.count) {
-            let bytes = masks ? RecordCards.masked(bytes) : bytes
+            let bytes = masks ? RecordCardMasker.masked(bytes) : bytes
             return try CallEventParser.parse(bytes, voicemail: voicemail, countryCode: code)
                 .map { ($0, bytes) }
         }
@@ -244,14 +247,15 @@ struct IntakeService: Sendable {
     ) async throws -> (contact: IncomingContact, kept: [UInt8]) {
         let state = context.system.machine.state
         let code = state.settings.countryCode
-        var centre = MailCentre(
-            servers: state.settings.trustedMailServers,
+        var centre = MailSetup(
+            servers: state.settings.trustedEmailServers,
             domains: state.mailDomains,
-            forms: state.settings.mailForms
+            forms: state.settings.emailForms
         )
         centre.masksCardNumbers = state.settings.masksCardNumbers
         return try await parsing(bytes: bytes.count) { [centre] in
-            let bytes = way != .email && centre.masksCardNumbers ? RecordCards.masked(bytes) : bytes
+            let bytes =
+                way != .email && centre.masksCardNumbers ? RecordCardMasker.masked(bytes) : bytes
             switch way {
             case .email:
                 return try MailParser.parse(
@@ -293,20 +297,20 @@ struct IntakeService: Sendable {
     private func queues(
         _ name: String,
         _ contact: IncomingContact
-    ) throws(WireError) -> (first: QueueFacts, alsoFor: [QueueFacts]) {
+    ) throws(WireError) -> (first: QueueRef, alsoFor: [QueueRef]) {
         let state = context.system.machine.state
         if !name.isEmpty {
-            guard let facts = state.queueFacts(QueueID(name)) else {
+            guard let facts = state.queueRef(QueueID(name)) else {
                 throw WireError.invalid("queue", "there is no queue of this name")
             }
             return (facts, [])
         }
         let recipients = contact.recipients.map(\.value)
         let channel = contact.modelChannel
-        guard let first = state.queueFacts(forRecipients: recipients, channel: channel) else {
+        guard let first = state.queueRef(forRecipients: recipients, channel: channel) else {
             throw .notFounded
         }
-        let others = state.allQueueFacts(forRecipients: recipients, channel: channel)
+        let others = state.allQueueRefs(forRecipients: recipients, channel: channel)
             .filter { $0.team != first.team }
         return (first, Array(others.prefix(CaseLimits.alsoForMax)))
     }
@@ -315,7 +319,7 @@ struct IntakeService: Sendable {
 extension SubmitRequest.Contact {
     fileprivate var parts: (IncomingContact.Way, [UInt8]) {
         switch self {
-        case .mail(let data): (.email, data)
+        case .email(let data): (.email, data)
         case .chat(let data): (.chat, data)
         case .call(let data): (.call, data)
         }
@@ -328,14 +332,14 @@ extension IncomingContact {
         switch channel {
         case .email: .email
         case .chat: .chat
-        case .call: .call
+        case .call: .phone
         }
     }
 
     /// The namespace for the message's deduplication key. It depends only on the channel, so a
     /// duplicate is detected even if another client submits it.
-    var channelPrincipal: PrincipalID {
-        PrincipalID(IdempotencyScope.channelPrefix + channel.rawValue)
+    var channelUser: UserID {
+        UserID(IdempotencyScope.channelPrefix + channel.rawValue)
     }
 
     /// The content hash that detects duplicate deliveries. It does not cover the raw bytes, because
@@ -416,8 +420,8 @@ extension Attachment {
     init(_ file: MailAttachment) {
         self.init(
             fileName: file.fileName,
-            mediaType: file.mediaType,
-            byteCount: UInt64(file.byteCount),
+            contentType: file.mediaType,
+            size: UInt64(file.byteCount),
             sha256: file.digest
         )
     }

@@ -9,11 +9,12 @@ extension NewCase {
     /// get it, and a live chat goes only to one who is available.
     mutating func follow(_ ended: CaseRecord, _ state: SystemState) {
         links = [CaseLinkRecord(kind: .followUpOf, other: ended.id)]
-        if let former = state.queueFacts(ended.queue) { (queue, alsoFor) = (former, []) }
-        guard let owner = ended.owner, let agent = state.agentFacts(owner), agent.role.isPerson,
+        if let former = state.queueRef(ended.queue) { (queue, alsoFor) = (former, []) }
+        guard let assignee = ended.assignee, let agent = state.agentInfo(assignee),
+            agent.role.isPerson,
             agent.isAvailable || chatWidget.isEmpty
         else { return }
         let isOfTeam = agent.teams.contains(ended.team) || agent.teams.contains(queue.team)
-        if isOfTeam || agent.role == .supervisor { formerOwner = agent }
+        if isOfTeam || agent.role == .supervisor { formerAssignee = agent }
     }
 }

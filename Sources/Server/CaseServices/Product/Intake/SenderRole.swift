@@ -17,7 +17,7 @@ enum SenderRole: Equatable {
     /// message can change the case's status, but that address gets no access to it. A profile does
     /// not count, because agents who can't see the case can edit it.
     case otherAddress
-    /// A third party who only mentions the case. The owner sees the message, but the status does
+    /// A third party who only mentions the case. The assignee sees the message, but the status does
     /// not change.
     case stranger
     /// An automated sender, or the help desk itself. The message is stored as a note.
@@ -28,7 +28,7 @@ enum SenderRole: Equatable {
     ///   - contact: the parsed contact.
     ///   - text: the part of the contact's text that is new to the case.
     ///   - record: the case.
-    ///   - names: the sender's principal ID and aliases in the directory.
+    ///   - names: the sender's user ID and aliases in the directory.
     ///   - answersOurs: true if the contact references the unguessable Message-ID of one of our
     ///     mails on this case.
     ///   - provesAddress: true if the contact answers an email to the case's customer.
@@ -38,7 +38,7 @@ enum SenderRole: Equatable {
         of contact: IncomingContact,
         saying text: String,
         on record: CaseRecord,
-        names: [PrincipalID],
+        names: [UserID],
         answersOurs: Bool,
         provesAddress: Bool = false,
         isOurs: Bool,
@@ -57,7 +57,7 @@ enum SenderRole: Equatable {
             // as a customer who has been verified since.
             let isAnonymous = names.allSatisfy(\.isAnonymous)
             self = isAnonymous && !record.isUnverified ? .correspondent : .customer
-        } else if contact.isOwnWord, names.contains(record.requester.principal) {
+        } else if contact.isOwnWord, names.contains(record.requester.identity) {
             // As the customer's message, this one could be read in a stranger's chat.
             self = record.isUnverified && !provesAddress ? .correspondent : .customer
         } else {
@@ -67,7 +67,7 @@ enum SenderRole: Equatable {
                 contact.isOwnWord && (contact.channel == .email || contact.sender.isVerified)
             self =
                 switch record.kind(ofSender: contact.writtenFrom) {
-                case .machine: .nobody
+                case .automated: .nobody
                 case .customer where isTheirs: record.isUnverified ? .correspondent : .otherAddress
                 case .participant where isTheirs: .correspondent
                 default: answersOurs ? .correspondent : .stranger

@@ -63,7 +63,7 @@ struct ArticleKey: Hashable, Sendable {
     private let changedAt: Timestamp
 
     init(_ article: ArticleRecord) {
-        (name, version, changedAt) = (article.name, article.version, article.changedAt)
+        (name, version, changedAt) = (article.name, article.version, article.updatedAt)
     }
 }
 

@@ -20,21 +20,21 @@ struct ArticleService: Sendable {
     let context: ServiceContext
 
     func register(in router: inout RPCRouter) {
-        read(&router, KnowledgeMethods.get, Self.get)
-        read(&router, KnowledgeMethods.list, Self.list)
-        read(&router, KnowledgeMethods.versions, Self.versions)
-        context.change(&router, KnowledgeMethods.put) { request, _ throws(WireError) in
+        read(&router, ArticlesMethods.get, Self.get)
+        read(&router, ArticlesMethods.list, Self.list)
+        read(&router, ArticlesMethods.versions, Self.versions)
+        context.change(&router, ArticlesMethods.put) { request, _ throws(WireError) in
             let article = ArticleRecord(try request.requiredItem())
             let command = SystemCommand.put(article, renaming: request.renameFrom)
             return SystemChange(command: command, answer: ArticleReceipt.init)
         }
-        context.change(&router, KnowledgeMethods.addQuestion) { request, _ throws(WireError) in
+        context.change(&router, ArticlesMethods.addQuestion) { request, _ throws(WireError) in
             SystemChange(
-                command: .addQuestion(request.question, article: try named(request.name, "name")),
+                command: .addQuestion(request.question, article: try named(request.slug, "name")),
                 answer: ArticleReceipt.init
             )
         }
-        context.change(&router, KnowledgeMethods.remove) { request, _ throws(WireError) in
+        context.change(&router, ArticlesMethods.remove) { request, _ throws(WireError) in
             SystemChange(
                 command: .remove(.article, try named(request.name, "name")),
                 answer: DirectoryReceipt.init
@@ -74,7 +74,7 @@ struct ArticleService: Sendable {
         _ machine: SystemMachine
     ) throws -> Article {
         let state = machine.state
-        let (article, wanted) = (try current(request.name, in: state), request.version)
+        let (article, wanted) = (try current(request.slug, in: state), request.version)
         if wanted == 0 || wanted == article.version { return Article(article, state) }
         // A version that is gone had the title and text of the last one that is kept before it.
         guard wanted < article.version,
@@ -89,7 +89,7 @@ struct ArticleService: Sendable {
         _ machine: SystemMachine
     ) throws -> ArticleVersionsResponse {
         let state = machine.state
-        let article = try current(request.name, in: state)
+        let article = try current(request.slug, in: state)
         let earlier = try machine.versions(
             ofArticle: article.name,
             below: article.version,
@@ -112,9 +112,9 @@ struct ArticleService: Sendable {
     ) throws -> ListArticlesResponse {
         var paging = ListDirectoryRequest()
         (paging.pageSize, paging.pageToken) = (request.pageSize, request.pageToken)
-        let page = try ItemPage(KnowledgeMethods.list.path, paging)
+        let page = try ItemPage(ArticlesMethods.list.path, paging)
         let state = machine.state
-        let words = TextFold.fold(Array(request.words.utf8.prefix(filterBytesMax)))
+        let words = TextFold.fold(Array(request.query.utf8.prefix(filterBytesMax)))
             .split { $0 <= 0x20 }.prefix(filterWordsMax).map(Array.init)
         let found = state.articles.filter { words.isEmpty || $0.contains(folded: words) }
         return page.cut(
@@ -130,12 +130,12 @@ struct ArticleService: Sendable {
 extension ArticleRecord {
     fileprivate init(_ article: Article) {
         self.init(
-            name: article.name,
+            name: article.slug,
             title: article.title,
             text: article.text,
             language: article.language,
-            isPublic: article.isPublic,
-            isAutomatic: article.isAutomatic,
+            isPublic: article.public,
+            aiApproved: article.aiApproved,
             questions: article.questions,
             version: article.version
         )
@@ -159,12 +159,12 @@ extension Article {
     /// The article without its text and example questions.
     init(summaryOf record: ArticleRecord, _ state: SystemState) {
         self.init()
-        (name, title, language) = (record.name, record.title, record.language)
-        (isPublic, isAutomatic, version) = (record.isPublic, record.isAutomatic, record.version)
-        changedBy = record.changedBy?.rawValue ?? ""
-        let authorName = record.changedBy.flatMap { state.principal($0) }?.title ?? ""
-        changedByName = authorName.isEmpty ? changedBy : authorName
-        changedAtMs = record.changedAt.rawValue
+        (slug, title, language) = (record.name, record.title, record.language)
+        (self.public, aiApproved, version) = (record.isPublic, record.aiApproved, record.version)
+        updatedBy = record.updatedBy?.rawValue ?? ""
+        let authorName = record.updatedBy.flatMap { state.user($0) }?.title ?? ""
+        updatedByName = authorName.isEmpty ? updatedBy : authorName
+        updatedAtMs = record.updatedAt.rawValue
         questionCount = UInt32(record.questions.count)
         textBytes = UInt32(record.text.utf8.count)
     }

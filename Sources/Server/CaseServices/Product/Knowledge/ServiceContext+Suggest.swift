@@ -41,7 +41,7 @@ extension ServiceContext {
         result.articles = ranking.matches.map {
             Suggestion(readable.articles[$0.article], score: $0.score, withText: withText)
         }
-        result.scoring = vectors == nil ? .pieces : .mixed
+        result.scoring = vectors == nil ? .lexical : .hybrid
         result.articleCount = UInt32(readable.articles.count)
         return result
     }
@@ -50,8 +50,10 @@ extension ServiceContext {
 extension Suggestion {
     fileprivate init(_ article: ArticleRecord, score: Int, withText: Bool) {
         self.init()
-        (id, title, version) = (article.name, article.title, article.version)
-        (language, isPublic, isSendable) = (article.language, article.isPublic, article.isSendable)
+        (slug, title, version) = (article.name, article.title, article.version)
+        (language, self.public, aiApproved) = (
+            article.language, article.isPublic, article.mayBeOffered
+        )
         isSample = article.isSample
         (self.score, text) = (UInt32(score), withText ? article.text : "")
     }

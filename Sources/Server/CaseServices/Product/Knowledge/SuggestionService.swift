@@ -50,7 +50,7 @@ struct SuggestionService: Sendable {
         let (id, shard) = try cases.locate(caseID)
         let read = GetCase(caller: actor, id: id, request: .init())
         let record = try await context.query(read, of: shard)
-        var request = HistoryRequest()
+        var request = ListEntriesRequest()
         request.afterEntry = record.entryCount - min(record.entryCount, Self.entriesMax)
         var messages: [String] = request.afterEntry > 0 ? [record.title] : []
         var language = ""
@@ -89,13 +89,13 @@ struct SuggestionService: Sendable {
             response.outcomes.append(
                 .with {
                     ($0.hasArticle, $0.isOffered) = (right != nil, !ranking.matches.isEmpty)
-                    $0.place = place.map { UInt32($0 + 1) } ?? 0
+                    $0.rank = place.map { UInt32($0 + 1) } ?? 0
                 }
             )
             await Task.yield()
         }
         let settings = context.system.machine.state.settings
-        response.scoring = embedded == nil ? .pieces : .mixed
+        response.scoring = embedded == nil ? .lexical : .hybrid
         response.articleCount = UInt32(readable.articles.count)
         guard settings.embeddings.isSet else { return response }
         response.hasEndpoint = true
@@ -126,12 +126,12 @@ struct SuggestionService: Sendable {
     }
 }
 
-extension CaseEntry {
+extension Entry {
     /// True if the customer wrote this entry, or staff wrote down their request as the first one.
     var isCustomersMessage: Bool {
         switch kind {
-        case .created: role?.isStaff != true || staffOnly
-        case .comment: author.type == .customer
+        case .created: role?.isStaff != true || self.internal
+        case .reply: author.type == .customer
         default: false
         }
     }

@@ -31,8 +31,8 @@ struct EmailComposer {
     init(_ message: OutboundMessage, _ state: SystemState, now: Timestamp) {
         (self.message, self.state, self.settings, self.now) = (message, state, state.settings, now)
         sender = state.mailSender(for: message.record.queue, writtenTo: message.writtenTo)
-        logoSite = state.settings.deskAddress
-        let authors = message.isAutomatic ? "" : state.principal(message.by)?.signature ?? ""
+        logoSite = state.settings.publicURL
+        let authors = message.isAutomatic ? "" : state.user(message.by)?.signature ?? ""
         let queues = state.queue(message.record.queue)?.signature ?? ""
         ownSignature = authors.isEmpty ? queues : authors
     }
@@ -41,7 +41,7 @@ struct EmailComposer {
     /// if there is none to send from. The caller adds the files.
     var email: OutgoingMail {
         let (mail, address) = (message.mail, sender?.address ?? "")
-        let thread = SentMail(
+        let thread = OutboundMessageID(
             caseID: record.id,
             entry: 0,
             incarnation: state.cluster?.incarnation ?? 0
@@ -74,7 +74,7 @@ struct EmailComposer {
             email.recipient.name = ""
             email.subject = AutomaticText.acknowledgementSubject(t)
             email.references = message.references.filter {
-                SentMail(messageID: $0)?.isSigned == true
+                OutboundMessageID(messageID: $0)?.isSigned == true
             }
         }
         var layout = EmailLayout(
@@ -88,7 +88,7 @@ struct EmailComposer {
         // subject changes.
         layout.footer = OutgoingMail.tag(of: record.id, t)
         layout.reference = t("Case \(record.number.description)")
-        layout.site = settings.deskAddress
+        layout.site = settings.publicURL
         layout.firstQuotedFile = mail.attachments.count { !$0.isRedacted }
         email.setBody(layout)
         return email
@@ -103,7 +103,8 @@ struct EmailComposer {
 
     private var names: EmailNames {
         let company =
-            settings.centreName.isEmpty ? state.companyName(for: record.queue) : settings.centreName
+            settings.companyName.isEmpty
+            ? state.companyName(for: record.queue) : settings.companyName
         let queue = state.queue(record.queue)?.title ?? ""
         return EmailNames(
             agent: message.isAutomatic ? "" : state.publicName(of: message.by),
@@ -140,10 +141,10 @@ struct EmailComposer {
 
     /// The reply, or the unseen replies of a chat. Each shows only its own files as images.
     private var messages: [EmailLayout.Block] {
-        let own = ForwardedMessage(text: text, files: message.mail.attachments)
+        let own = ForwardedMessage(text: text, attachments: message.mail.attachments)
         var earlier: [String] = []
         return (message.replies.isEmpty ? [own] : message.replies).map { part in
-            let names = part.files.filter { !$0.isRedacted }.imageNames
+            let names = part.attachments.filter { !$0.isRedacted }.imageNames
             defer { earlier += names.map { _ in "" } }
             return .text(part.text, images: earlier + names)
         }
@@ -152,8 +153,8 @@ struct EmailComposer {
     /// The articles that an acknowledgement offers, as they are now, and the button that closes the
     /// case. Without a help center to link to, an article is sent whole.
     private var offer: [EmailLayout.Block] {
-        let site = settings.deskAddress
-        let articles = message.offered.compactMap { state.article($0) }.filter(\.isSendable)
+        let site = settings.publicURL
+        let articles = message.offered.compactMap { state.article($0) }.filter(\.mayBeOffered)
         guard !articles.isEmpty else { return [] }
         var blocks: [EmailLayout.Block] = [
             .plain(t("A person will reply to you. Meanwhile, an AI agent suggests:"))
@@ -227,7 +228,7 @@ struct EmailComposer {
         return t.day(CivilDay(number: zone.day(at: now + window).number - 1).date)
     }
 
-    private var zone: ZoneRules { ZoneFiles.rules(named: settings.zone) ?? .utc }
+    private var zone: ZoneRules { ZoneFiles.rules(named: settings.timeZone) ?? .utc }
 
     // MARK: Quotations
 
@@ -238,7 +239,8 @@ struct EmailComposer {
             let (day, time) = date(of: forwarded)
             let heading = [
                 "---------- \(t("Forwarded message")) ----------",
-                t("From: \(author(of: forwarded))"), t("Date: \(day) \(time) (\(settings.zone))"),
+                t("From: \(author(of: forwarded))"),
+                t("Date: \(day) \(time) (\(settings.timeZone))"),
                 t("Subject: \(topic)"),
             ]
             return [QuotedMessage(heading: heading, text: forwarded.text, html: forwarded.html)]
@@ -278,7 +280,7 @@ struct EmailComposer {
     /// Adds the unguessable signature to one of our Message-IDs. Returns other IDs unchanged,
     /// also those of another CaseCluster, which have their own signature.
     private func signed(_ id: String, copy: UInt32 = 0) -> String {
-        guard var sent = SentMail(messageID: id), !sent.isSigned else { return id }
+        guard var sent = OutboundMessageID(messageID: id), !sent.isSigned else { return id }
         sent.copy = copy
         let isKnown = Self.domain(of: id) != SystemState.unknownMailDomain
         let domain = Self.domain(of: isKnown ? id : sender?.address ?? id)

@@ -16,6 +16,6 @@ extension EmailLayout {
     /// Creates the layout of an automatic email that belongs to no case.
     init(_ state: SystemState, languageCode: String, _ blocks: [Block]) {
         self.init(company: state.companyName, languageCode: languageCode, blocks)
-        look = Look(state.settings, logo: state.logo, at: state.settings.deskAddress)
+        look = Look(state.settings, logo: state.logo, at: state.settings.publicURL)
     }
 }

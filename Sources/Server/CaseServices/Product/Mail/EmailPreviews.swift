@@ -13,7 +13,7 @@ import Translations
 struct EmailPreviews: Sendable {
     /// The settings that a caller may try.
     private static let triable = [
-        "centre-name", "brand-color", "website", "sender-name", "signature", "language",
+        "company-name", "brand-color", "website", "sender-name", "signature", "language",
         "satisfaction-question",
     ]
     /// Further pictures are only their descriptions, so that the preview fits into one response.
@@ -50,7 +50,7 @@ struct EmailPreviews: Sendable {
         // An email that never left shows the buttons that it will have once email is set up.
         let isMailed = !message.mail.externalKey.isEmpty
         let site =
-            settings.deskAddress.isEmpty && !isMailed ? Self.exampleSite : settings.deskAddress
+            settings.publicURL.isEmpty && !isMailed ? Self.exampleSite : settings.publicURL
         composer.logoSite = site
         let hasAccess = SealedToken.caseLink(to: message.record, from: .zero) != nil
         if !site.isEmpty, message.isForCustomer, hasAccess {
@@ -59,10 +59,10 @@ struct EmailPreviews: Sendable {
         var email = composer.email.withoutLinkSecrets()
         if !isSample { try await embedPictures(of: message, in: &email) }
         return .with {
-            ($0.fromName, $0.fromAddress) = (email.sender.name, email.sender.address)
-            ($0.toName, $0.toAddress) = (email.recipient.name, email.recipient.address)
+            ($0.fromName, $0.fromEmail) = (email.sender.name, email.sender.address)
+            ($0.toName, $0.toEmail) = (email.recipient.name, email.recipient.address)
             ($0.subject, $0.text, $0.html) = (email.subject, email.text, email.html ?? "")
-            $0.attachments = message.mail.attachments + (message.forwarded?.files ?? [])
+            $0.attachments = message.mail.attachments + (message.forwarded?.attachments ?? [])
         }
     }
 
@@ -76,10 +76,10 @@ struct EmailPreviews: Sendable {
         else { return }
         var (position, bytes) = (0, 0)
         for part in message.parts {
-            for (index, file) in part.files.enumerated() where !file.isRedacted {
+            for (index, file) in part.attachments.enumerated() where !file.isRedacted {
                 defer { position += 1 }
                 let source = "src=\"cid:\(OutgoingMail.contentID(ofFile: position))\""
-                let size = Int(file.byteCount) * (html.components(separatedBy: source).count - 1)
+                let size = Int(file.size) * (html.components(separatedBy: source).count - 1)
                 guard size > 0, file.isPicture, bytes + size <= Self.pictureBytesMax else {
                     continue
                 }
@@ -91,7 +91,8 @@ struct EmailPreviews: Sendable {
                     entry: part.entry,
                     in: shard
                 )
-                let address = "data:\(file.mediaType);base64,\(Data(content).base64EncodedString())"
+                let address =
+                    "data:\(file.contentType);base64,\(Data(content).base64EncodedString())"
                 html = html.replacingOccurrences(of: source, with: "src=\"\(address)\"")
             }
         }
@@ -147,11 +148,11 @@ struct EmailPreviews: Sendable {
         }
         let (t, now) = (settings.language(preferring: nil), context.clock.now())
         let (name, address) = ("Ann Berg", "ann@example.net")
-        let customer = PrincipalID("mailto:\(address)")
+        let customer = UserID("mailto:\(address)")
         var message = OutboundMessage(
             record: CaseRecord(
                 id: .zero,
-                requester: Requester(principal: customer, name: name, address: address),
+                requester: Requester(identity: customer, name: name, email: address),
                 queue: queue.id,
                 team: queue.team,
                 at: now

@@ -193,8 +193,8 @@ struct EmailNames {
 extension SystemState {
     /// The name under which customers know a staff member: the display name, else the capitalized
     /// id. Empty for anybody else.
-    func publicName(of id: PrincipalID) -> String {
-        guard let person = principal(id) else { return "" }
+    func publicName(of id: UserID) -> String {
+        guard let person = user(id) else { return "" }
         guard person.title.isEmpty else { return person.title }
         let name = id.rawValue.prefix { $0 != "@" }
         return name.prefix(1).uppercased() + name.dropFirst()

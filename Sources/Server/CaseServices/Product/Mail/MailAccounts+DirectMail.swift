@@ -3,7 +3,7 @@ import Mail
 import Primitives
 
 /// An automatic email that belongs to no case, and so bypasses the outbox.
-struct DirectMail: Sendable {
+struct DirectEmail: Sendable {
     var message: OutgoingMail
     /// The Message-ID without its domain.
     let mark: String
@@ -18,7 +18,7 @@ struct DirectMail: Sendable {
 extension MailAccounts {
     /// Returns an email from the default queue, without subject and body. Its Message-ID begins with
     /// `mark`. Nil if that queue has no address.
-    func automaticMail(to address: String, mark prefix: String) -> DirectMail? {
+    func automaticMail(to address: String, mark prefix: String) -> DirectEmail? {
         let state = context.system.machine.state
         guard let sender = state.mailSender(for: state.settings.defaultQueue)?.address else {
             return nil
@@ -34,7 +34,7 @@ extension MailAccounts {
             date: context.clock.now(),
             isAutomatic: true
         )
-        return DirectMail(
+        return DirectEmail(
             message: message,
             mark: mark,
             mailbox: state.mailbox(sender),
@@ -44,7 +44,7 @@ extension MailAccounts {
     }
 
     /// Makes one attempt to send the email.
-    func sendAtOnce(_ mail: DirectMail) async -> MailRelay.Outcome {
+    func sendAtOnce(_ mail: DirectEmail) async -> MailRelay.Outcome {
         // Ask for no bounce, which would bring the email back, unless the server may demand a return
         // address.
         let from = mail.ownServer == nil ? "" : mail.from

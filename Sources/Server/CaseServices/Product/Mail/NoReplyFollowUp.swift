@@ -17,7 +17,7 @@ extension HistoryEntry {
 extension ShardReader {
     /// Whether the command that wrote a public message also resolved the case.
     func resolves(_ entry: HistoryEntry, in id: CaseID) throws -> Bool {
-        // A change of owner and the mark of a reopening may stand between the two.
+        // A change of assignee and the mark of a reopening may stand between the two.
         try entries(of: id, after: entry.number, limit: 3, includeStaff: false).contains {
             guard case .statusChanged(_, .resolved, _, _) = $0.event else { return false }
             return $0.version == entry.version
@@ -31,7 +31,7 @@ extension ShardReader {
     }
 }
 
-extension CaseEntry {
+extension Entry {
     /// Names a usual text that still needs the company's language, which a shard does not know.
     private static let untranslated = "usual-text"
 

@@ -19,11 +19,11 @@ extension ReadOutboundMessage {
         var fileBytes: UInt64 = 0
         for reply in replies {
             let files = reply.event.interaction?.attachments ?? []
-            let bytes = files.reduce(0) { $0 + $1.byteCount }
+            let bytes = files.reduce(0) { $0 + $1.size }
             var part = ForwardedMessage(entry: reply.number, text: reply.event.message)
             if fileBytes + bytes <= CaseLimits.fileBytesMax {
                 fileBytes += bytes
-                part.files = files
+                part.attachments = files
             } else {
                 // Mail servers refuse a larger email. The files are on the case's page.
                 part.text += files.map { "\n\n[\($0.fileName.escapedAsMarkdown)]" }.joined()

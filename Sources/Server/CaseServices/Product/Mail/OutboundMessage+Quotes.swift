@@ -15,13 +15,13 @@ extension ForwardedMessage {
         if case .created(let new) = entry.event,
             entry.by.rawValue.hasPrefix(IdempotencyScope.channelPrefix)
         {
-            customer = new.requester.principal
+            customer = new.requester.identity
         }
         if address.isEmpty, let customer {
             address = ContactURI.address(in: customer.rawValue) ?? ""
             let isVisitors = entry.event.isUnverified && entry.number > record.publicAfter
-            if customer == record.requester.principal || isVisitors {
-                (name, address) = (record.requester.name, record.requester.address)
+            if customer == record.requester.identity || isVisitors {
+                (name, address) = (record.requester.name, record.requester.email)
             }
         }
         let times = [mail?.sentAt, mail?.arrivedAt].compactMap { $0 }
@@ -53,11 +53,11 @@ extension ReadOutboundMessage {
                 .first
         else { return ForwardedMessage() }
         var message = ForwardedMessage(found, of: record)
-        message.files = found.event.interaction?.attachments ?? []
+        message.attachments = found.event.interaction?.attachments ?? []
         message.html = found.event.interaction?.html ?? ""
         if let markdown = found.markdown, markdown.hasMarkup { message.html = markdown.html() }
         // The HTML names pictures by position, and the email leaves redacted files out.
-        if message.files.contains(where: \.isRedacted) { message.html = "" }
+        if message.attachments.contains(where: \.isRedacted) { message.html = "" }
         // The text of a reply omits the quoted history. The HTML must not tell a third party more.
         if number > 1, let fold = message.html.range(of: "<details>") {
             message.html.removeSubrange(fold.lowerBound...)
@@ -110,7 +110,7 @@ extension ReadOutboundMessage {
         }
         // A forger may have named the customer in From and themselves in Reply-To. That address gets
         // back only its own email, and not what the customer has since written on their page.
-        let isElsewhere = record.mailAddress != record.requester.address
+        let isElsewhere = record.mailAddress != record.requester.email
         guard !isElsewhere || last.number == 1 || last.role.isStaff else { return nil }
         return ForwardedMessage(last, of: record)
     }

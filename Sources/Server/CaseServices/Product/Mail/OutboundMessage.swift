@@ -13,7 +13,7 @@ extension OutboundMessage {
 
     /// The messages whose files the email carries, in the order of those files.
     var parts: [ForwardedMessage] {
-        let own = ForwardedMessage(entry: entry, files: mail.attachments)
+        let own = ForwardedMessage(entry: entry, attachments: mail.attachments)
         return [own] + replies + (forwarded.map { [$0] } ?? [])
     }
 
@@ -86,7 +86,7 @@ extension ReadOutboundMessage: ShardQuery {
             return outbound
         }
         if found.role == .intake, case .commentAdded(let message, _) = found.event {
-            outbound.offered = message.articles?.offered.map(\.id) ?? []
+            outbound.offered = message.articles?.offered.map(\.slug) ?? []
         }
         if copy > 0 {
             outbound.history = try history(for: outbound.recipient, of: outbound.record, shard)
@@ -162,7 +162,10 @@ extension ReadOutboundMessage: ShardQuery {
             .filter { $0.number < entry && !$0.isWithheld(on: record) }
             .compactMap { $0.event.interaction }
             .filter { $0.channel == .email && $0.externalKey.contains("@") }
-            .filter { !$0.sentTo.isEmpty || SentMail(messageID: $0.externalKey)?.isSigned != false }
+            .filter {
+                !$0.sentTo.isEmpty
+                    || OutboundMessageID(messageID: $0.externalKey)?.isSigned != false
+            }
             .map(\.externalKey)
     }
 }

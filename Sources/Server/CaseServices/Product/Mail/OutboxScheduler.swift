@@ -21,7 +21,7 @@ package protocol MailTransport<Machine>: Sendable {
         _ shard: GroupRoute<Machine>,
         at now: Timestamp,
         limit: Int,
-        _ reply: @escaping @Sendable ([Delivery]) -> Void
+        _ reply: @escaping @Sendable ([OutboxRow]) -> Void
     )
 
     /// Sends one mail and calls `reply` with the result, or with nil if the mail was erased.
@@ -31,7 +31,7 @@ package protocol MailTransport<Machine>: Sendable {
     /// this attempt's age from `begunAt`, the time just before it was proposed to the shard's Raft
     /// log.
     func send(
-        _ delivery: Delivery,
+        _ delivery: OutboxRow,
         of shard: GroupRoute<Machine>,
         attempt: UInt32,
         begunAt: NIODeadline,
@@ -79,7 +79,7 @@ where Transport.Machine.Command == ShardCommand, Transport.Machine.Answer == Sha
         let entry: UInt64
         let copy: UInt32
 
-        init(_ delivery: Delivery) {
+        init(_ delivery: OutboxRow) {
             (caseID, entry, copy) = (delivery.caseID, delivery.entry, delivery.copy)
         }
     }
@@ -233,7 +233,7 @@ where Transport.Machine.Command == ShardCommand, Transport.Machine.Answer == Sha
 
     // MARK: Carrying
 
-    private func begin(_ delivery: Delivery, _ shard: Shard) {
+    private func begin(_ delivery: OutboxRow, _ shard: Shard) {
         let attempt = delivery.tries + 1
         let begin = ShardRequest.beginDelivery(
             delivery.caseID,
@@ -265,7 +265,7 @@ where Transport.Machine.Command == ShardCommand, Transport.Machine.Answer == Sha
     /// Records the delivery result through the shard's current leader. The command is idempotent.
     private func report(
         _ result: DeliveryResult,
-        of delivery: Delivery,
+        of delivery: OutboxRow,
         _ shard: Shard,
         triesLeft: Int
     ) {
@@ -278,7 +278,7 @@ where Transport.Machine.Command == ShardCommand, Transport.Machine.Answer == Sha
         }
     }
 
-    private func end(_ delivery: Delivery) {
+    private func end(_ delivery: OutboxRow) {
         let whenIdle = state.withLock { state -> (@Sendable () -> Void)? in
             state.inFlight.remove(Mail(delivery))
             guard state.inFlight.isEmpty else { return nil }

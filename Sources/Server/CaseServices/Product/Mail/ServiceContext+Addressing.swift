@@ -6,7 +6,7 @@ import Primitives
 // Emails address a customer by the name and in the language of their profile.
 extension ServiceContext {
     /// Returns the details of a customer's profile. They are empty if there is none.
-    func profileDetails(of customer: PrincipalID) async -> ProfileDetails {
+    func profileDetails(of customer: UserID) async -> ProfileDetails {
         do {
             return try await profiles(of: [customer]).first?.details ?? ProfileDetails()
         } catch {
@@ -18,11 +18,11 @@ extension ServiceContext {
     /// Returns the email in the language of the customer's profile, if that has one. No other
     /// recipient learns anything of the profile.
     func inProfilesLanguage(_ message: OutboundMessage) async -> OutboundMessage {
-        guard message.forwarded == nil, message.recipient == message.record.requester.address else {
+        guard message.forwarded == nil, message.recipient == message.record.requester.email else {
             return message
         }
         var message = message
-        let language = await profileDetails(of: message.record.requester.principal).language
+        let language = await profileDetails(of: message.record.requester.identity).language
         if !language.isEmpty { message.language = language }
         return message
     }
@@ -43,7 +43,7 @@ extension ServiceContext {
         let state = system.machine.state
         // The text becomes a public entry, which must tell a stranger nothing of the profile.
         var profile = ProfileDetails()
-        if !new.isUnverified { profile = await profileDetails(of: new.requester.principal) }
+        if !new.isUnverified { profile = await profileDetails(of: new.requester.identity) }
         return AutomaticText.acknowledgementText(
             template ?? state.rules(of: new.queue.id).acknowledgement,
             to: profile.name.isEmpty ? greeting : Greeting(profile.name),

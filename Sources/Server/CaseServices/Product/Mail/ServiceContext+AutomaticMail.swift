@@ -39,12 +39,12 @@ extension ServiceContext {
     func allowsAcknowledgement(to uri: String, key: String) async throws -> Bool {
         let settings = system.machine.state.settings
         let limits = [
-            (ContactURI.quotaName(uri), settings.automaticMails),
+            (ContactURI.quotaName(uri), settings.automaticEmails),
             ("all", settings.acknowledgements),
         ]
         for (name, limit) in limits {
             let counter = IdempotencyScope(
-                principal: PrincipalID(name),
+                user: UserID(name),
                 method: "automatic",
                 key: "",
                 requestHash: .zero
@@ -60,7 +60,7 @@ extension ServiceContext {
     }
 
     private func grants(
-        _ take: ShardRequest<Grant>,
+        _ take: ShardRequest<QuotaDecision>,
         in shard: GroupRoute<ShardMachine>
     ) async throws -> Bool {
         for _ in 1..<Self.countAttemptsMax {

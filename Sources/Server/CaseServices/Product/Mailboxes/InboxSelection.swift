@@ -25,7 +25,7 @@ struct InboxSelection: Sendable {
     private let localTime: Timestamp
 
     init(connectedAt: Timestamp, _ context: ServiceContext) {
-        let zone = ZoneFiles.rules(named: context.system.machine.state.settings.zone) ?? .utc
+        let zone = ZoneFiles.rules(named: context.system.machine.state.settings.timeZone) ?? .utc
         localTime = connectedAt + .seconds(zone.offset(at: connectedAt.rawValue / 1_000))
     }
 

@@ -52,7 +52,7 @@ final class MailAccounts: Sendable {
         to mailbox: MailboxRecord,
         isCancelled: @escaping @Sendable () -> Bool = { false }
     ) async throws -> IMAPConnection {
-        try await signingIn("imap \(mailbox.address)", mailbox) {
+        try await signingIn("imap \(mailbox.email)", mailbox) {
             let account = try await account(of: mailbox)
             return try await blocking {
                 try IMAPConnection(url: mailbox.imap, account: account, isCancelled: isCancelled)
@@ -60,7 +60,7 @@ final class MailAccounts: Sendable {
         }
     }
 
-    /// Runs `send` with the mailbox's SMTP server, or with the cluster's `mail-relay` if the mailbox
+    /// Runs `send` with the mailbox's SMTP server, or with the cluster's `email-relay` if the mailbox
     /// is nil or uses that. Throws instead if the server has refused the sign-in a short time ago.
     func sending(
         from mailbox: MailboxRecord?,
@@ -72,13 +72,13 @@ final class MailAccounts: Sendable {
             return outcome
         }
         if let mailbox, !mailbox.usesRelay {
-            return try await signingIn("smtp \(mailbox.address)", mailbox) {
+            return try await signingIn("smtp \(mailbox.email)", mailbox) {
                 let account = try await account(of: mailbox, forSending: true)
                 return try await attempt(MailRelay(url: mailbox.smtp, account: account))
             }
         }
-        let url = context.system.machine.state.settings.mailRelay
-        guard !url.isEmpty else { throw MailServerError("the setting mail-relay is empty") }
+        let url = context.system.machine.state.settings.emailRelay
+        guard !url.isEmpty else { throw MailServerError("the setting email-relay is empty") }
         if url.utf8.first == UInt8(ascii: "/") {
             return try await attempt(MailDirectory(path: url))
         }
@@ -96,14 +96,14 @@ final class MailAccounts: Sendable {
             return try String(contentsOfFile: relaySecretPath, encoding: .utf8)
                 .trimmingCharacters(in: .whitespacesAndNewlines)
         } catch {
-            throw MailServerError("--mail-secret-file can't be read: \(error)")
+            throw MailServerError("--email-secret-file can't be read: \(error)")
         }
     }
 
     /// Ends this node's pauses for a mailbox, because an admin asks for an attempt.
     func endPauses(of mailbox: MailboxRecord) {
         let names = [
-            "imap \(mailbox.address)", mailbox.usesRelay ? "relay" : "smtp \(mailbox.address)",
+            "imap \(mailbox.email)", mailbox.usesRelay ? "relay" : "smtp \(mailbox.email)",
         ]
         pauses.withLock { for name in names { $0[name] = nil } }
     }
@@ -161,7 +161,7 @@ final class MailAccounts: Sendable {
     }
 
     private func accessToken(of mailbox: MailboxRecord) async throws -> String {
-        let address = mailbox.address
+        let address = mailbox.email
         await renewals.enter(address)
         defer { renewals.leave(address) }
         let old = context.system.machine.state.mailbox(address)?.secret ?? mailbox.secret
@@ -205,7 +205,7 @@ final class MailAccounts: Sendable {
         return try await blocking { try OAuthTokens(from: provider.definition.tokenURL, form) }
     }
 
-    func provider(_ name: String) throws(WireError) -> MailProviderRecord {
+    func provider(_ name: String) throws(WireError) -> EmailProviderRecord {
         guard
             let found = context.system.machine.state.mailProviders.first(where: { $0.name == name }
             ), !found.definition.clientID.isEmpty

@@ -39,7 +39,7 @@ final class MailboxReader: @unchecked Sendable {
         var settledAt: UInt32?
     }
 
-    private let importer: MailImporter
+    private let importer: EmailImporter
     private var folders: [IMAPFolder: Folder] = [:]
     private var junk: (folders: [IMAPFolder], listedAt: ContinuousClock.Instant)?
     private var selected = IMAPFolder.inbox
@@ -52,7 +52,7 @@ final class MailboxReader: @unchecked Sendable {
         _modify { yield &folders[selected, default: Folder()] }
     }
 
-    init(_ importer: MailImporter) { self.importer = importer }
+    init(_ importer: EmailImporter) { self.importer = importer }
 
     /// Prepares a new connection for `read`.
     func open(_ mailbox: MailboxRecord, _ connection: IMAPConnection) async throws {
@@ -146,7 +146,7 @@ final class MailboxReader: @unchecked Sendable {
                     (problem, isComplete) = ("email \(uid) can't be fetched: \(refusal)", false)
                 }
             }
-            try await importer.settle(mailbox.address)
+            try await importer.settle(mailbox.email)
             for target in [IMAPFolder.cases, .refused] {
                 let taken = batch.filter { folder.finished[$0] == target }
                 do {
@@ -209,7 +209,7 @@ final class MailboxReader: @unchecked Sendable {
                     let head = try connection.fetch(uid, bytesMax: Self.junkHeadBytes)?.bytes ?? []
                     return head.split { $0 <= 32 || "<>,".utf8.contains($0) }.contains { word in
                         word.contains(UInt8(ascii: "@"))
-                            && SentMail(messageID: String(decoding: word, as: UTF8.self))?
+                            && OutboundMessageID(messageID: String(decoding: word, as: UTF8.self))?
                                 .isGenuine(secret: secret) == true
                     }
                 }
@@ -273,7 +273,7 @@ final class MailboxReader: @unchecked Sendable {
             folder.cursor = uid
             progress += 1
         }
-        try await importer.settle(mailbox.address)
-        try await importer.accounts.update(mailbox.address) { $0.needsRereading = false }
+        try await importer.settle(mailbox.email)
+        try await importer.accounts.update(mailbox.email) { $0.needsRereading = false }
     }
 }

@@ -33,7 +33,7 @@ final class MailboxReaders: MailboxProgress {
     }
 
     private let accounts: MailAccounts
-    private let importer: MailImporter
+    private let importer: EmailImporter
     private let log: RateLimitedLogger
     private let state = Mutex(State())
     private var context: ServiceContext { accounts.context }
@@ -45,15 +45,15 @@ final class MailboxReaders: MailboxProgress {
         log: RateLimitedLogger
     ) {
         (self.accounts, self.log) = (accounts, log)
-        importer = MailImporter(accounts: accounts, intake: intake, metrics: metrics, log: log)
+        importer = EmailImporter(accounts: accounts, intake: intake, metrics: metrics, log: log)
     }
 
     var reads: [MailboxRead] {
         let (directory, readAt) = (context.system.machine.state, state.withLock { $0.readAt })
         return directory.mailboxes.map {
             MailboxRead(
-                queue: directory.queueID(ofMailbox: $0.address),
-                at: readAt[$0.address] ?? .zero
+                queue: directory.queueID(ofMailbox: $0.email),
+                at: readAt[$0.email] ?? .zero
             )
         }
     }
@@ -71,12 +71,12 @@ final class MailboxReaders: MailboxProgress {
                 )
                 guard context.system.isLeader, !directory.isClosed else { continue }
                 for mailbox in directory.mailboxes
-                where state.withLock({ $0.running.insert(mailbox.address).inserted }) {
+                where state.withLock({ $0.running.insert(mailbox.email).inserted }) {
                     group.addTask { [self] in
                         await keepReading(mailbox)
                         state.withLock {
-                            $0.running.remove(mailbox.address)
-                            $0.readAt[mailbox.address] = nil
+                            $0.running.remove(mailbox.email)
+                            $0.readAt[mailbox.email] = nil
                         }
                     }
                 }
@@ -112,14 +112,14 @@ final class MailboxReaders: MailboxProgress {
     /// has moved to another server or user.
     private func current(_ first: MailboxRecord) -> MailboxRecord? {
         guard context.system.isLeader, !state.withLock({ $0.isStopping }),
-            let now = context.system.machine.version.state.mailbox(first.address),
+            let now = context.system.machine.version.state.mailbox(first.email),
             (now.imap, now.user, now.connectedAt) == (first.imap, first.user, first.connectedAt)
         else { return nil }
         return now
     }
 
     private func keepReading(_ first: MailboxRecord) async {
-        let (address, reader) = (first.address, MailboxReader(importer))
+        let (address, reader) = (first.email, MailboxReader(importer))
         // Each failure adds a second to the pause before the next attempt.
         var failures = 0
         while let mailbox = current(first) {
@@ -167,7 +167,7 @@ final class MailboxReaders: MailboxProgress {
         _ reader: MailboxReader,
         _ connection: IMAPConnection
     ) async throws {
-        let address = mailbox.address
+        let address = mailbox.email
         state.withLock { _ = $0.wanted.remove(address) }
         let began = context.clock.now()
         let result = try await reader.read(mailbox, connection)
@@ -186,7 +186,7 @@ final class MailboxReaders: MailboxProgress {
         do {
             try await accounts.update(address) {
                 let hasGivenUp = problem.isEmpty && $0.gaveUpAt + Self.gaveUpShownTime > readAt
-                $0.set(\.readingProblem, to: hasGivenUp ? MailImporter.gaveUp : problem)
+                $0.set(\.readingProblem, to: hasGivenUp ? EmailImporter.gaveUp : problem)
                 if problem.isEmpty, $0.emptiedAt + Self.emptiedInterval < readAt {
                     $0.emptiedAt = readAt
                 }
@@ -201,7 +201,7 @@ extension MailboxRecord {
     /// Sets one part of `problem`.
     mutating func set(_ part: WritableKeyPath<MailboxRecord, String>, to words: String) {
         self[keyPath: part] = words
-        problem = [readingProblem, sendingProblem, sentFolderProblem].filter { !$0.isEmpty }
+        error = [readingProblem, sendingProblem, sentFolderProblem].filter { !$0.isEmpty }
             .joined(separator: "; ")
     }
 }

@@ -28,7 +28,7 @@ struct MailboxService: Sendable {
         serve(&router, MailboxesMethods.authorize, authorize)
         serve(&router, MailboxesMethods.putProvider, putProvider)
         context.serveAdmin(&router, MailboxesMethods.chooseImports, chooseImports)
-        let tests = TestMails(accounts)
+        let tests = MailboxTester(accounts)
         serve(&router, MailboxesMethods.test) { request, _ in
             guard !state.isClosed else {
                 throw MailServerError(
@@ -57,7 +57,7 @@ struct MailboxService: Sendable {
             name: { $0.name },
             render: { mailbox in
                 var shown = Mailbox(mailbox)
-                shown.queue = state.queueID(ofMailbox: mailbox.address).rawValue
+                shown.queue = state.queueID(ofMailbox: mailbox.email).rawValue
                 shown.imports = mailbox.backlog?.imports ?? InboxSelection.Choice.all.rawValue
                 if let backlog = mailbox.backlog { shown.inbox = InboxCounts(backlog) }
                 return shown
@@ -106,8 +106,8 @@ struct MailboxService: Sendable {
         let mailbox = try mailbox(request.mailbox)
         try request.checkRename(to: mailbox, in: state)
         // The command checks this too, but only after the admin has signed in.
-        if request.createOnly, state.mailbox(mailbox.address) != nil {
-            throw WireError(MailboxRecord.directoryKind.exists(mailbox.address))
+        if request.createOnly, state.mailbox(mailbox.email) != nil {
+            throw WireError(MailboxRecord.directoryKind.exists(mailbox.email))
         }
         guard !mailbox.provider.isEmpty else {
             guard !request.password.isEmpty else {
@@ -197,7 +197,7 @@ struct MailboxService: Sendable {
         by actor: Actor
     ) async throws -> PutMailboxResponse {
         let choice = try InboxSelection.Choice(field: request.mailbox.imports)
-        let known = state.mailbox(mailbox.address)
+        let known = state.mailbox(mailbox.email)
         let selection = InboxSelection(connectedAt: mailbox.connectedAt, context)
         let survey = try await blocking {
             let connection = try IMAPConnection(url: mailbox.imap, account: account)
@@ -213,8 +213,8 @@ struct MailboxService: Sendable {
         if let survey, survey.leavesAny { sealed.backlog = survey.backlog }
         sealed.choose(choice)
         let name = request.mailbox.queue
-        let queue = name.isEmpty ? state.queueID(ofMailbox: mailbox.address) : QueueID(name)
-        if differs(sealed) || queue != state.queueID(ofMailbox: mailbox.address) {
+        let queue = name.isEmpty ? state.queueID(ofMailbox: mailbox.email) : QueueID(name)
+        if differs(sealed) || queue != state.queueID(ofMailbox: mailbox.email) {
             try await propose(.putMailbox(sealed, queue: queue), for: request, by: actor)
         }
         if known != nil { retryWaitingMail() }
@@ -224,9 +224,9 @@ struct MailboxService: Sendable {
     /// False if the stored mailbox works, and has the same settings and secrets. Its record would
     /// still differ, by the time of the sign-in and by the secrets' nonces.
     private func differs(_ new: MailboxRecord) -> Bool {
-        guard let old = state.mailbox(new.address) else { return true }
+        guard let old = state.mailbox(new.email) else { return true }
         let keys = context.secretKeys
-        let isListed = state.isOwn(address: new.address)
+        let isListed = state.isOwn(address: new.email)
         return !isListed || Mailbox(old) != Mailbox(new) || old.backlog != new.backlog
             || keys.open(old.secret) != keys.open(new.secret)
             || keys.open(old.smtpSecret) != keys.open(new.smtpSecret)
@@ -248,7 +248,7 @@ struct MailboxService: Sendable {
     /// sends them.
     private func retryWaitingMail() {
         for shard in context.shards {
-            context.propose(.retryDeliveries(of: nil, limit: MailService.retriesMax), to: shard) {
+            context.propose(.retryDeliveries(of: nil, limit: OutboxService.retriesMax), to: shard) {
                 _ in
             }
         }
@@ -260,35 +260,35 @@ struct MailboxService: Sendable {
     ) async throws -> DirectoryReceipt {
         let choice = try InboxSelection.Choice(field: request.imports)
         guard choice != .undecided else { throw WireError.invalid("imports", "is required") }
-        guard let mailbox = state.mailbox(request.address.lowercased()) else {
+        guard let mailbox = state.mailbox(request.email.lowercased()) else {
             throw WireError.invalid("address", "is not a connected mailbox")
         }
-        try await accounts.update(mailbox.address) { $0.choose(choice) }
+        try await accounts.update(mailbox.email) { $0.choose(choice) }
         return .with { $0.directoryVersion = state.directoryVersion }
     }
 
     private func mailbox(_ given: Mailbox) throws -> MailboxRecord {
-        guard let address = ContactURI.mail(given.address).flatMap({ ContactURI.address(in: $0) })
+        guard let address = ContactURI.mail(given.email).flatMap({ ContactURI.address(in: $0) })
         else { throw WireError.invalid("address", "is not a mail address") }
         let provider =
             given.provider.isEmpty ? nil : try accounts.provider(given.provider).definition
         let known = state.mailbox(address)
         let smtp = provider?.smtp ?? given.smtp
         let usesRelay = given.usesRelay || smtp.isEmpty
-        guard !usesRelay || !state.settings.mailRelay.isEmpty else {
+        guard !usesRelay || !state.settings.emailRelay.isEmpty else {
             throw given.usesRelay
-                ? WireError.invalid("uses_relay", "needs the setting mail-relay, which is empty")
-                : WireError.invalid("smtp", "is required, unless the setting mail-relay is set")
+                ? WireError.invalid("uses_relay", "needs the setting email-relay, which is empty")
+                : WireError.invalid("smtp", "is required, unless the setting email-relay is set")
         }
         _ = try InboxSelection.Choice(field: given.imports)
         return MailboxRecord(
-            address: address,
+            email: address,
             imap: try Self.server(provider?.imap ?? given.imap, "imap"),
             smtp: usesRelay ? "" : try Self.server(smtp, "smtp"),
             user: given.user.isEmpty ? address : given.user,
             provider: given.provider,
             connectedAt: known?.connectedAt ?? context.clock.now(),
-            takesTags: known?.takesTags ?? false,
+            plusAddressing: known?.plusAddressing ?? false,
             smtpUser: given.smtpUser,
             usesRelay: usesRelay,
             signedInAt: context.clock.now(),
@@ -319,13 +319,13 @@ struct MailboxService: Sendable {
         let oldName = request.renameFrom.isEmpty ? given.name : request.renameFrom
         // Apply does not know the predefined providers, whose names are taken too.
         if oldName != given.name, state.mailProviders.contains(where: { $0.name == given.name }) {
-            throw WireError(MailProviderRecord.directoryKind.exists(given.name))
+            throw WireError(EmailProviderRecord.directoryKind.exists(given.name))
         }
         let known = state.mailProviders.first { $0.name == oldName }
         if known == nil, !request.renameFrom.isEmpty {
             throw WireError(SystemRefusal.notFound(field: "rename_from", id: oldName))
         }
-        let old = known?.definition ?? MailProvider()
+        let old = known?.definition ?? EmailProvider()
         func value(_ field: String, _ new: String, _ old: String) throws(WireError) -> String {
             let text = new.isEmpty ? old : new
             guard !text.isEmpty else { throw .invalid(field, "is required") }
@@ -334,7 +334,7 @@ struct MailboxService: Sendable {
             }
             return text
         }
-        let definition = try MailProvider(
+        let definition = try EmailProvider(
             name: value("name", given.name, ""),
             authorizeURL: value("authorize_url", given.authorizeURL, old.authorizeURL),
             tokenURL: value("token_url", given.tokenURL, old.tokenURL),
@@ -343,7 +343,7 @@ struct MailboxService: Sendable {
             smtp: Self.server(value("smtp", given.smtp, old.smtp), "smtp"),
             clientID: value("client_id", given.clientID, old.clientID)
         )
-        var provider = MailProviderRecord(definition)
+        var provider = EmailProviderRecord(definition)
         // Keep the stored secret only if the token URL is unchanged. Otherwise a caller could steal
         // secrets by pointing the URL at their own server.
         if definition.tokenURL == old.tokenURL {

@@ -49,7 +49,7 @@ final class SentCopies: Sendable {
     func add(_ mail: OutgoingMail, sentFrom mailbox: MailboxRecord) {
         guard !Self.isFiledByServer(of: mailbox) else { return }
         let dropped = waiting.withLock { copies in
-            copies.append(Copy(address: mailbox.address, mail: mail))
+            copies.append(Copy(address: mailbox.email, mail: mail))
             var (bytes, dropped) = (copies.reduce(0) { $0 + $1.byteCount }, 0)
             while bytes > Self.waitingBytesMax || copies.count > Self.waitingMax {
                 bytes -= copies.removeFirst().byteCount
@@ -75,12 +75,12 @@ final class SentCopies: Sendable {
         var retryAt: [String: (at: ContinuousClock.Instant, signedInAt: Timestamp)] = [:]
         while await pause(Self.gatherTime) {
             for mailbox in mailboxesWithCopies() {
-                if let retry = retryAt[mailbox.address], retry.at > .now,
+                if let retry = retryAt[mailbox.email], retry.at > .now,
                     retry.signedInAt == mailbox.signedInAt
                 {
                     continue
                 }
-                retryAt[mailbox.address] =
+                retryAt[mailbox.email] =
                     await store(in: mailbox) ? nil : (.now + Self.retryTime, mailbox.signedInAt)
             }
         }
@@ -88,7 +88,7 @@ final class SentCopies: Sendable {
 
     /// Tries the waiting copies once more, before the node stops.
     func flush() async {
-        for mailbox in mailboxesWithCopies() where mailbox.problem.isEmpty {
+        for mailbox in mailboxesWithCopies() where mailbox.error.isEmpty {
             _ = await store(in: mailbox)
         }
     }
@@ -97,8 +97,8 @@ final class SentCopies: Sendable {
     private func mailboxesWithCopies() -> [MailboxRecord] {
         let mailboxes = accounts.context.system.machine.state.mailboxes
         return waiting.withLock { copies in
-            copies.removeAll { copy in !mailboxes.contains { $0.address == copy.address } }
-            return mailboxes.filter { mailbox in copies.contains { $0.address == mailbox.address } }
+            copies.removeAll { copy in !mailboxes.contains { $0.email == copy.address } }
+            return mailboxes.filter { mailbox in copies.contains { $0.address == mailbox.email } }
         }
     }
 
@@ -109,7 +109,7 @@ final class SentCopies: Sendable {
             let connection = try await accounts.connect(to: mailbox) { [self] in
                 stopAt.withLock { $0.map { $0 < .now } ?? false }
             }
-            problem = try await blocking { [self] in try store(of: mailbox.address, connection) }
+            problem = try await blocking { [self] in try store(of: mailbox.email, connection) }
         } catch let error as MailServerError where error.isDenied {
             return false  // The reader reports a refused sign-in.
         } catch {
@@ -122,7 +122,7 @@ final class SentCopies: Sendable {
                 metadata: ["reason": "\(problem)"]
             )
         }
-        await accounts.report(words, as: \.sentFolderProblem, of: mailbox.address, log)
+        await accounts.report(words, as: \.sentFolderProblem, of: mailbox.email, log)
         return problem.isEmpty
     }
 

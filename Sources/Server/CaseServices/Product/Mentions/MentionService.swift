@@ -18,7 +18,7 @@ struct MentionService: Sendable {
     func register(in router: inout RPCRouter) {
         router.unary(CasesMethods.mentionable) { request, reply in
             inCase(request.caseIDText, reply) { actor, record in
-                let people = people(on: record, matching: request.words, besides: actor.id)
+                let people = people(on: record, matching: request.query, besides: actor.id)
                 reply.complete(MentionableResponse.with { $0.people = people })
             }
         }
@@ -62,10 +62,10 @@ struct MentionService: Sendable {
     private func people(
         on record: CaseRecord,
         matching words: String,
-        besides author: PrincipalID
-    ) -> [Principal] {
+        besides author: UserID
+    ) -> [User] {
         let (state, typed) = (context.system.machine.state, words.lowercased())
-        let found = state.principals.lazy.filter { person in
+        let found = state.users.lazy.filter { person in
             guard person.role.hasTeams, person.id != author else { return false }
             let texts = [person.name[...]] + person.title.split(separator: " ")
             return texts.contains { $0.lowercased().hasPrefix(typed) }
@@ -81,13 +81,13 @@ struct MentionService: Sendable {
 extension SystemState {
     /// Returns the agents, supervisors and reviewers whom a note names with `@`, besides its author.
     /// The list ends one past the limit, which makes the shard refuse the note.
-    func people(namedIn note: String, by author: PrincipalID) -> [Actor] {
+    func people(namedIn note: String, by author: UserID) -> [Actor] {
         var people: [Actor] = []
         guard note.utf8.contains(UInt8(ascii: "@")) else { return people }
         for match in MentionText.matches(in: Markdown(message: note).plainText()) {
             guard
-                let person = principal(PrincipalID(match.name))
-                    ?? principal(PrincipalID(match.name.lowercased())),
+                let person = user(UserID(match.name))
+                    ?? user(UserID(match.name.lowercased())),
                 person.role.hasTeams, person.id != author,
                 !people.contains(where: { $0.id == person.id }), let actor = actor(person.id)
             else { continue }

@@ -13,12 +13,12 @@ struct NotificationEmail {
 
     /// Oldest first, and at least one.
     let cases: [StaffNotification]
-    let person: DirectoryEntry
+    let person: UserRecord
     let state: SystemState
 
     func write(into mail: inout OutgoingMail) {
         let t = Language.named(person.language) ?? .named(state.settings.language) ?? .english
-        let desk = state.settings.deskAddress
+        let desk = state.settings.publicURL
         var blocks: [EmailLayout.Block] = []
         for item in cases.prefix(ReadNotifications.casesMax) {
             let view = item.reason == .mentioned ? "mentions" : "mine"

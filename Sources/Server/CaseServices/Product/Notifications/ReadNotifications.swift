@@ -15,7 +15,7 @@ extension ReadNotifications: ShardQuery {
             (mentions.updatedSince, mentions.sort) = (recipient.after, .updated)
             var owned = mentions
             mentions.mentioned = recipient.actor.id
-            (owned.owner, owned.statuses) = (
+            (owned.assignee, owned.statuses) = (
                 recipient.actor.id, [.assigned, .open, .parked, .pending]
             )
             var found: [StaffNotification] = []
@@ -36,12 +36,12 @@ extension ReadNotifications: ShardQuery {
         guard !record.isSample else { return nil }
         let id = recipient.actor.id
         var events: [(reason: StaffNotification.Reason, at: Timestamp)] = []
-        if let mention = record.mention(of: id) { events.append((.mentioned, mention.at)) }
-        if record.owner == id, record.status.isLive, let ownedSince = record.ownedSince {
-            // A case that its owner has taken or accepted is open.
+        if let mention = record.mention(of: id) { events.append((.mentioned, mention.createdAt)) }
+        if record.assignee == id, record.status.isLive, let ownedSince = record.assignedSince {
+            // A case that its assignee has taken or accepted is open.
             if record.status == .assigned { events.append((.assigned, ownedSince)) }
-            if let last = record.lastMessage, last.isCustomers, last.at > ownedSince {
-                events.append((.replied, last.at))
+            if let last = record.lastMessage, last.fromCustomer, last.createdAt > ownedSince {
+                events.append((.replied, last.createdAt))
             }
         }
         return events.first { $0.at > recipient.after && $0.at <= through }.map {

@@ -45,7 +45,7 @@ struct StaffNotifications: Sendable {
     private func notify() async throws {
         let (state, now) = (context.system.machine.state, context.clock.now())
         let people = state.notificationRecipients
-        guard !people.isEmpty, state.linkObstacle == nil, !context.isReadOnly,
+        guard !people.isEmpty, state.linkNotSentReason == nil, !context.isReadOnly,
             let presence = await coordinator.presenceBook()
         else { return }
         var due: [ReadNotifications.Recipient] = []
@@ -77,11 +77,11 @@ struct StaffNotifications: Sendable {
     /// Returns false if the mail server takes no email now, so that the others keep their turns.
     private func send(
         _ cases: [StaffNotification],
-        to id: PrincipalID,
+        to id: UserID,
         through: Timestamp
     ) async throws -> Bool {
         let state = context.system.machine.state
-        guard let person = state.principal(id), person.hasEmailNotifications,
+        guard let person = state.user(id), person.hasEmailNotifications,
             var mail = accounts.automaticMail(to: person.email, mark: NotificationEmail.mark)
         else { return true }
         NotificationEmail(cases: cases, person: person, state: state).write(into: &mail.message)

@@ -11,7 +11,7 @@ package final class NodePresence: Sendable {
     private struct State {
         var log: PresenceLog
         /// The absent staff and the start of each absence, as last reported by the coordinator.
-        var absences: [PrincipalID: Timestamp] = [:]
+        var absences: [UserID: Timestamp] = [:]
         /// Sends the coordinator an update that cannot wait for the next periodic report.
         var notify: (@Sendable (PresenceReport) -> Void)?
     }
@@ -47,7 +47,7 @@ package final class NodePresence: Sendable {
     }
 
     /// Marks a person who went offline as absent, and discards their earlier activity.
-    func left(_ id: PrincipalID) {
+    func left(_ id: UserID) {
         let now = clock.now()
         state.withLock { state in
             state.log.left(id)
@@ -56,16 +56,16 @@ package final class NodePresence: Sendable {
     }
 
     /// Records that the person opened the web UI in a browser.
-    func opened(_ id: PrincipalID) { state.withLock { $0.log.opened(id) } }
+    func opened(_ id: UserID) { state.withLock { $0.log.opened(id) } }
 
     /// Records that the person closed the web UI in one browser.
-    func closed(_ id: PrincipalID) {
+    func closed(_ id: UserID) {
         let now = clock.now()
         state.withLock { $0.log.closed(id, at: now) }
     }
 
     /// Records that a person is in a call or chat, or has just finished one.
-    func talked(_ id: PrincipalID, in contact: String, hasEnded: Bool) {
+    func talked(_ id: UserID, in contact: String, hasEnded: Bool) {
         let now = clock.now()
         state.withLock { $0.log.talked(id, in: contact, hasEnded: hasEnded, at: now) }
     }
@@ -96,11 +96,11 @@ package final class NodePresence: Sendable {
         state.withLock { $0.absences = Dictionary(people) { first, _ in first } }
     }
 
-    /// Returns whether a principal is available, away or offline. The result may be a few seconds
+    /// Returns whether a user is available, away or offline. The result may be a few seconds
     /// old.
-    func presence(of id: PrincipalID, _ directory: SystemState) -> Presence {
+    func presence(of id: UserID, _ directory: SystemState) -> Presence {
         let said = directory.presenceRecord(of: id)?.presence
-        if directory.principal(id)?.role == .aiAgent { return said ?? .offline }
+        if directory.user(id)?.role == .aiAgent { return said ?? .offline }
         guard state.withLock({ $0.absences[id] }) == nil else { return .offline }
         return said == .available ? .available : .away
     }

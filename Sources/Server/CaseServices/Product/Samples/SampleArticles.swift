@@ -49,7 +49,7 @@ struct SampleArticles: Sendable {
             text: lines.dropFirst(front.count + 1).joined(separator: "\n"),
             language: values(after: "language: ").joined(),
             isPublic: front.contains("public: true"),
-            isAutomatic: front.contains("automatic: true"),
+            aiApproved: front.contains("automatic: true"),
             questions: values(after: "  - ")
         )
     }

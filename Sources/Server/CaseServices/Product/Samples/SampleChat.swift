@@ -30,12 +30,12 @@ struct SampleChat: Sendable {
     /// Creates the chat in the default queue. The same `batch` gives the same case again.
     func begin(_ visitor: SampleVisitor, batch: String) async throws -> CaseID {
         let (state, address) = (context.system.machine.state, visitor.sample.address)
-        guard let queue = state.queueFacts(state.settings.defaultQueue),
+        guard let queue = state.queueRef(state.settings.defaultQueue),
             let customer = state.requester(forAddress: address)
         else { throw WireError.invalid("default-queue", "names no queue") }
         let new = NewCase(
             title: visitor.title,
-            requester: Requester(principal: customer, name: visitor.name, address: address),
+            requester: Requester(identity: customer, name: visitor.name, email: address),
             channel: .chat,
             firstMessage: CaseMessage(text: visitor.question),
             queue: queue,
@@ -60,7 +60,8 @@ struct SampleChat: Sendable {
     /// case's own timer sees to that within `assistantLimit`.
     func talkToAssistant(_ reaction: CaseAction, in id: CaseID) async throws {
         var hasReacted = false
-        while let record = try await liveChat(id), record.status.isLive, record.owner == .assistant
+        while let record = try await liveChat(id), record.status.isLive,
+            record.assignee == .assistant
         {
             if let chat = record.chat, !record.awaitsAssistant {
                 // The AI agent has kept the chat, so the script has run out.
@@ -101,7 +102,7 @@ struct SampleChat: Sendable {
                 guard record.status.isLive else { continue }
                 hints.pass(.typing, of: record)
                 guard await pause(Self.typingTime) else { return }
-                try await send(.comment(.init(text: answer)), key: "answer", on: record)
+                try await send(.reply(.init(text: answer)), key: "answer", on: record)
             } catch {
                 log.notice("a sample visitor failed to reply", metadata: ["error": "\(error)"])
             }
@@ -137,9 +138,9 @@ struct SampleChat: Sendable {
         .refusalAsError.get()
     }
 
-    private static let visitor = PrincipalID("visitor:sample")
+    private static let visitor = UserID("visitor:sample")
 
     private static func scope(_ key: String) -> IdempotencyScope {
-        IdempotencyScope(principal: visitor, method: "samples", key: key, requestHash: .zero)
+        IdempotencyScope(user: visitor, method: "samples", key: key, requestHash: .zero)
     }
 }

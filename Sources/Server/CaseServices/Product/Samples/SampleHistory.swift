@@ -10,11 +10,11 @@ struct SampleHistory: Sendable {
     /// The number is from a range that Sweden keeps for fiction.
     private static let number = "+46701740648"
     private static let address = Sample.all[0].address
-    static let caller = PrincipalID("tel:\(number)")
+    static let caller = UserID("tel:\(number)")
 
     /// True for the two cases of the history, among the samples.
     static func contains(_ sample: CaseRecord) -> Bool {
-        sample.channel == .call || sample.channel == .chat && sample.requester.address == address
+        sample.channel == .phone || sample.channel == .chat && sample.requester.email == address
     }
 
     let intake: IntakeService
@@ -44,7 +44,7 @@ struct SampleHistory: Sendable {
             var (contact, kept) = try await intake.parse(Array(text.utf8), as: way)
             (contact.isSample, contact.sentAt) = (true, nil)
             let response = try await intake.take(contact, raw: kept, via: "samples")
-            written.append(try CaseID(field: "case_id", response.caseIDText))
+            written.append(try CaseID(field: "case_id", response.idText))
         }
         return written
     }
@@ -53,7 +53,7 @@ struct SampleHistory: Sendable {
     func writeProfile(batch: String, by actor: Actor) async throws {
         let all = [Self.caller] + context.system.machine.state.requesters(named: Self.address)
         guard try await context.profiles(of: all).isEmpty else { return }
-        let request = ChangeCustomerRequest.with {
+        let request = UpdateCustomerRequest.with {
             ($0.idempotencyKey, $0.customer) = (batch, Self.address)
             ($0.name, $0.company) = ("Ann Berg", "Berg Translations")
             $0.addIdentities = [Self.caller.rawValue]
@@ -64,7 +64,7 @@ struct SampleHistory: Sendable {
 
     /// Erases the profiles that began as a sample customer's. A real customer's profile stays, even
     /// if a sample was merged into it.
-    func eraseProfiles(of samples: [PrincipalID]) async throws {
+    func eraseProfiles(of samples: [UserID]) async throws {
         for profile in try await context.profiles(of: samples)
         where profile.identities.first.map(samples.contains) == true {
             try await customers.eraseProfile(profile.id)

@@ -18,7 +18,7 @@ struct SampleService: Sendable {
     private var history: SampleHistory { SampleHistory(intake: intake) }
 
     /// The identities of all sample customers.
-    private var identities: [PrincipalID] {
+    private var identities: [UserID] {
         (Sample.all + SampleVisitor.ofAssistant.map(\.sample)).flatMap {
             context.system.machine.state.requesters(named: $0.address)
         }
@@ -36,7 +36,7 @@ struct SampleService: Sendable {
     @Sendable
     private func add(_ request: SamplesRequest, _ actor: Actor) async throws -> SamplesResponse {
         let known = try await samples(for: actor)
-        let addresses = known.filter { !SampleHistory.contains($0) }.map(\.requester.address)
+        let addresses = known.filter { !SampleHistory.contains($0) }.map(\.requester.email)
         let scope = try context.scope(actor, IntakeMethods.addSamples.path, request)
         let batch = Hex.encode(scope.digest.bytes.prefix(12))
         let hasArticles = try await SampleArticles(context: context).add()
@@ -44,11 +44,11 @@ struct SampleService: Sendable {
             let id =
                 try await sample.age == nil
                 ? chat.begin(.tom, batch: batch)
-                : CaseID(field: "case_id", sample.write(batch: batch, to: intake).caseIDText)
+                : CaseID(field: "case_id", sample.write(batch: batch, to: intake).idText)
             // The caller gets the samples, so that they reach no colleague who has real work. A
             // refusal, as of a repeated call, only leaves the case where it is.
-            guard let owner = context.system.machine.state.agentFacts(actor.id) else { continue }
-            _ = try await run(.reassign(owner, reason: ""), on: id, by: actor)
+            guard let assignee = context.system.machine.state.agentInfo(actor.id) else { continue }
+            _ = try await run(.reassign(assignee, reason: ""), on: id, by: actor)
             if sample.name == Sample.all[0].name { _ = try await run(.accept, on: id, by: actor) }
         }
         for id in try await history.write(batch: batch, besides: known) {
@@ -56,17 +56,17 @@ struct SampleService: Sendable {
         }
         try await history.writeProfile(batch: batch, by: actor)
         for visitor in SampleVisitor.ofAssistant where hasArticles {
-            var id = known.first { $0.requester.address == visitor.sample.address }?.id
+            var id = known.first { $0.requester.email == visitor.sample.address }?.id
             if id == nil { id = try await chat.begin(visitor, batch: batch) }
             guard let id, let reaction = visitor.toAssistant else { continue }
             try await chat.talkToAssistant(reaction, in: id)
             // The escalated chat waits in the queue, unless it would ring at a colleague who has
             // real work.
             let state = context.system.machine.state
-            guard visitor.toAgent != nil, let owner = state.agentFacts(actor.id),
-                state.principals.contains(where: { state.agentFacts($0.id)?.isAvailable == true })
+            guard visitor.toAgent != nil, let assignee = state.agentInfo(actor.id),
+                state.users.contains(where: { state.agentInfo($0.id)?.isAvailable == true })
             else { continue }
-            _ = try await run(.reassign(owner, reason: ""), on: id, by: actor)
+            _ = try await run(.reassign(assignee, reason: ""), on: id, by: actor)
             _ = try await run(.accept, on: id, by: actor)
         }
         return SamplesResponse(try await samples(for: actor))
@@ -96,7 +96,7 @@ struct SampleService: Sendable {
     ) async throws -> Result<CaseReceipt, CaseRefusal> {
         guard let shard = context.shard(of: id) else { throw WireError.notFound }
         let scope = IdempotencyScope(
-            principal: actor.id,
+            user: actor.id,
             method: "samples",
             key: "\(action.name.label) \(id)",
             requestHash: .zero

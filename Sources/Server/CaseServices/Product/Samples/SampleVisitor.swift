@@ -26,7 +26,7 @@ struct SampleVisitor: Sendable {
             name: "Omar Silva",
             title: "Weak signal upstairs",
             question: "The signal is weak upstairs, and my video calls freeze.",
-            toAssistant: .comment(.init(text: "I have tried all that. Can I talk to a person?")),
+            toAssistant: .reply(.init(text: "I have tried all that. Can I talk to a person?")),
             toAgent:
                 "Thanks. The router is in the hall, and I work in the attic. I would like to borrow an extender."
         ),

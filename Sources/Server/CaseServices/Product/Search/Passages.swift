@@ -66,7 +66,11 @@ struct Passages {
     }
 
     /// Returns a whole text, such as a title, with the terms and the parts of words marked.
-    static func marking(_ terms: [SearchTerm], _ parts: CaseWords?, in text: String) -> [TextRun] {
+    static func marking(
+        _ terms: [SearchTerm],
+        _ parts: SubstringFilter?,
+        in text: String
+    ) -> [TextRun] {
         let (words, bytes) = (SearchWords(text), Array(text.utf8))
         let marks = terms.flatMap { $0.ranges(in: words) } + (parts?.ranges(in: text) ?? [])
         return runs(bytes, bytes.indices, marks)

@@ -33,7 +33,7 @@ struct SearchPlan {
 
     /// The words that people know from Zendesk and from `casectl case list`.
     private static let otherFilters: [String: Filter] = [
-        "requester": .from, "group": .queue, "tags": .tag, "via": .channel, "owner": .assignee,
+        "requester": .from, "group": .queue, "tags": .tag, "via": .channel, "assignee": .assignee,
     ]
     private static let otherStatuses: [String: CaseStatus] = [
         "solved": .resolved, "hold": .parked, "on-hold": .parked,
@@ -85,7 +85,7 @@ struct SearchPlan {
             .joined(separator: " ")
         query.terms += SearchTerm.terms(in: loose.joined(separator: " "), endsInPrefix: true)
         query.terms = Array(query.terms.prefix(TextQuery.termsMax))
-        // The index finds the cases that wait for an owner by their status.
+        // The index finds the cases that wait for an assignee by their status.
         if query.isUnassigned, query.filter.statuses.isEmpty {
             query.filter.statuses = [.new, .escalated]
         }
@@ -98,7 +98,7 @@ struct SearchPlan {
     }
 
     /// The words that may also be parts of a title, name or number. A phrase asks for whole words.
-    var parts: CaseWords? { words.isEmpty || hasPhrase ? nil : CaseWords(words) }
+    var parts: SubstringFilter? { words.isEmpty || hasPhrase ? nil : SubstringFilter(words) }
 
     /// Returns this search as that of a list.
     func ofList(shardCount: Int) -> ListSearch {
@@ -189,16 +189,16 @@ struct SearchPlan {
             let channel: CaseChannel? = labelled { $0.word(for: $1 as CaseChannel) }
             return take(channel ?? CaseChannel(label: value)) { query.filter.channel = $0 }
         case .assignee:
-            let owner = assignee(value)
+            let assignee = assignee(value)
             let isNone = Self.find(value, in: Language.all) { t in
                 [t("none", context: "search filter")]
             }
-            guard owner != nil || isNone != nil else { return false }
-            (query.filter.owner, query.isUnassigned) = (owner, owner == nil)
+            guard assignee != nil || isNone != nil else { return false }
+            (query.filter.assignee, query.isUnassigned) = (assignee, assignee == nil)
             return true
         case .after, .before, .on:
             guard let day = CivilDay(value) else { return false }
-            let times = (ZoneFiles.rules(named: state.settings.zone) ?? .utc).times(of: day)
+            let times = (ZoneFiles.rules(named: state.settings.timeZone) ?? .utc).times(of: day)
             if filter != .before {
                 let since = filter == .on ? times.lowerBound : times.upperBound
                 query.createdSince = max(query.createdSince ?? since, since)
@@ -211,14 +211,14 @@ struct SearchPlan {
         }
     }
 
-    private func assignee(_ name: String) -> PrincipalID? {
+    private func assignee(_ name: String) -> UserID? {
         let me = Self.find(name, in: [caller.id]) { _ in
             Language.all.map { t in t("me", context: "search filter") }
         }
         if let me { return me }
-        if state.hasKnown(PrincipalID(name)) { return PrincipalID(name) }
-        if name.lowercased() == PrincipalID.assistant.rawValue.lowercased() { return .assistant }
-        return Self.find(name, in: state.owners) { [$0.id.rawValue, $0.title] }?.id
+        if state.hasKnown(UserID(name)) { return UserID(name) }
+        if name.lowercased() == UserID.assistant.rawValue.lowercased() { return .assistant }
+        return Self.find(name, in: state.assignees) { [$0.id.rawValue, $0.title] }?.id
     }
 
     /// Returns the first value that has the typed name, ignoring letter case and accents.

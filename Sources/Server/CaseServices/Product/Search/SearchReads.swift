@@ -36,7 +36,7 @@ extension ReadHits: ShardQuery {
 
     func read(_ shard: ShardReader) throws -> Answer { try read(shard, costMax: Self.costMax) }
 
-    /// Returns the hits with each author's principal in place of the name, which only the
+    /// Returns the hits with each author's user in place of the name, which only the
     /// directory knows.
     func read(_ shard: ShardReader, costMax: Int) throws -> Answer {
         var (hits, cost): ([SearchHit], Int) = ([], 0)
@@ -79,8 +79,8 @@ extension ReadHits: ShardQuery {
             limit: 1,
             includeStaff: true
         )
-        guard let entry = found.first.map(CaseEntry.init) else { return passage }
-        passage.staffOnly = entry.staffOnly || number <= record.publicAfter
+        guard let entry = found.first.map(Entry.init) else { return passage }
+        passage.internal = entry.internal || number <= record.publicAfter
         let customer = record.requester
         let sender =
             entry.author.type == .thirdParty && entry.kind != .note
@@ -88,10 +88,10 @@ extension ReadHits: ShardQuery {
         let isOutside = entry.role == .requester || entry.role == .intake
         let isCustomer =
             isOutside && number > record.publicAfter
-            && ["", customer.address, customer.principal.rawValue].contains(sender)
-        let name = [customer.name, customer.address, customer.phone].first { !$0.isEmpty }
+            && ["", customer.email, customer.identity.rawValue].contains(sender)
+        let name = [customer.name, customer.email, customer.phone].first { !$0.isEmpty }
         passage.author = isCustomer ? name ?? "" : isOutside ? sender : entry.author.id
-        passage.isNote = entry.staffOnly && !isOutside
+        passage.isNote = entry.internal && !isOutside
         // If the match is the sender's address, the message's beginning tells more than it does.
         if runs.map(\.text).joined() == passage.author {
             passage.author = ""
@@ -112,10 +112,10 @@ extension Passage {
 }
 
 extension SearchHit {
-    init(_ record: CaseRecord, _ terms: [SearchTerm], _ words: CaseWords?) {
+    init(_ record: CaseRecord, _ terms: [SearchTerm], _ words: SubstringFilter?) {
         self.init()
-        self.record = Case(record, forStaff: true)
+        self.case = Case(record, forStaff: true)
         let parts = words?.fit(record) == true ? words : nil
-        title = Passages.marking(terms, parts, in: self.record.title)
+        title = Passages.marking(terms, parts, in: self.case.title)
     }
 }

@@ -64,7 +64,7 @@ struct SearchService: Sendable {
         if let number = CaseNumber(request.query),
             let record = try await context.record(numbered: number, for: actor), !record.isErased
         {
-            response.hits.removeAll { $0.record.number == number }
+            response.hits.removeAll { $0.case.number == number }
             if query.below == nil { response.hits.insert(SearchHit(record, [], nil), at: 0) }
         }
         for index in response.hits.indices { response.hits[index].finish(context) }
@@ -171,7 +171,7 @@ struct SearchService: Sendable {
             }
             var (hits, unread): ([CaseID: SearchHit], [CaseID]) = ([:], [])
             for try await answer in group {
-                for hit in answer.hits { hits[CaseID(hit.record.idText) ?? .zero] = hit }
+                for hit in answer.hits { hits[CaseID(hit.case.idText) ?? .zero] = hit }
                 if let id = answer.unread { unread.append(id) }
             }
             return (hits, unread.max())
@@ -184,9 +184,9 @@ extension ServiceContext {
     fileprivate func requesters(
         namedBy terms: [SearchTerm],
         for actor: Actor
-    ) async throws -> [PrincipalID] {
+    ) async throws -> [UserID] {
         guard terms.count <= SearchService.profileFiltersMax else { return [] }
-        var common: [PrincipalID]?
+        var common: [UserID]?
         for term in terms {
             let named = try await requesters(
                 withProfile: term.text,
@@ -201,8 +201,8 @@ extension ServiceContext {
 
     /// Returns the search in a list's `words`, if it has any.
     func search(of list: ListRequest, for actor: Actor) -> ListSearch? {
-        guard !list.words.isEmpty else { return nil }
-        let plan = SearchPlan(list.words, for: actor, in: system.machine.version.state)
+        guard !list.query.isEmpty else { return nil }
+        let plan = SearchPlan(list.query, for: actor, in: system.machine.version.state)
         return plan.ofList(shardCount: shards.count)
     }
 
@@ -243,9 +243,9 @@ extension SearchResponse {
 extension SearchHit {
     fileprivate mutating func finish(_ context: ServiceContext) {
         let state = context.system.machine.state
-        record.finish(context)
+        self.case.finish(context)
         for index in passages.indices {
-            guard let author = state.principal(PrincipalID(passages[index].author)),
+            guard let author = state.user(UserID(passages[index].author)),
                 author.role != .requester
             else { continue }
             passages[index].author = author.title

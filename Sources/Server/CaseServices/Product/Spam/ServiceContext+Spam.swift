@@ -95,8 +95,8 @@ extension ServiceContext {
 
 extension Requester {
     /// The customer's own address and number, as URIs.
-    fileprivate var identities: [PrincipalID] {
-        [ContactURI.mail(address), ContactURI.phone(phone)]
-            .compactMap { $0.map { PrincipalID($0) } }
+    fileprivate var identities: [UserID] {
+        [ContactURI.mail(email), ContactURI.phone(phone)]
+            .compactMap { $0.map { UserID($0) } }
     }
 }

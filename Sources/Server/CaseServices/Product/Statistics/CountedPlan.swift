@@ -30,7 +30,7 @@ struct CountedPlan: Sendable {
             guard filter.agent == nil else {
                 throw .invalid("without_agent", "can't be combined with an agent")
             }
-            filter.agent = PrincipalID("")
+            filter.agent = UserID("")
         }
         let parts = request.pageToken.split(separator: ".")
         let numbers = parts.compactMap { Int64($0) }.filter { $0 >= 0 }
@@ -115,7 +115,7 @@ struct CountedPlan: Sendable {
         page.total = total ?? shards.reduce(0) { $0 + $1.total }
         page.cases = lines.map { line in
             var shown = line.shown
-            shown.localTime = localTime(seconds: shown.atMs / 1_000)
+            shown.localTime = localTime(seconds: shown.countedAtMs / 1_000)
             return shown
         }
         if lines.count < all.count, let last = lines.last {
@@ -154,7 +154,7 @@ extension ReadCounted: ShardQuery {
         )
         let rows = try shard.statistics(whole) ?? [:]
         let found = StatisticsRow.sum(
-            rows.map { StatisticsRow(group: $0.key, figures: $0.value) },
+            rows.map { StatisticsRow(group: $0.key, statistics: $0.value) },
             periods: periods
         )
         // Every second period is the gap between two stretches.
@@ -175,17 +175,17 @@ extension CountedCase {
     fileprivate init(_ fact: CountedFact, of record: CaseRecord?, for caller: Actor) {
         self.init()
         let milestone = fact.milestone
-        atMs = (milestone.kind == .stay ? fact.since : milestone.at).rawValue
+        countedAtMs = (milestone.kind == .stay ? fact.since : milestone.at).rawValue
         (queue, team) = (milestone.queue.rawValue, milestone.team.rawValue)
         agent = milestone.agent?.rawValue ?? ""
         channel = fact.channel
         isErased = record?.isErased ?? true
         guard let record, !record.isErased, CaseMachine.maySee(caller, record) else { return }
-        caseID = record.id
+        id = record.id
         number = record.number
         title = record.title
         status = record.status
-        let names = [record.requester.name, record.requester.address, record.requester.phone]
+        let names = [record.requester.name, record.requester.email, record.requester.phone]
         customer = names.first { !$0.isEmpty } ?? ""
         switch milestone.kind {
         case .firstResponse, .resolved:
@@ -196,7 +196,8 @@ extension CountedCase {
         case .nextResponseTarget: target = .nextResponse
         case .resolutionTarget: target = .resolution
         case .rated, .reviewed:
-            let text = milestone.kind == .rated ? record.survey?.text : record.review?.remarks
+            let text =
+                milestone.kind == .rated ? record.satisfactionRating?.text : record.review?.comment
             rating = UInt32(milestone.value)
             comment = TextHygiene.line(text ?? "", bytesMax: Self.commentBytesMax)
         default: break

@@ -51,7 +51,7 @@ struct ReportPlan: Sendable {
                 let offset = zone.offset(at: start)
                 let sinceMidnight = start + offset - day.localSeconds
                 if beginsPoint {
-                    var point = Statistics()
+                    var point = Metrics()
                     point.day = day.date
                     if interval == .hour { point.hour = UInt32(clamping: sinceMidnight / 3_600) }
                     empty.series.append(point)
@@ -109,24 +109,24 @@ struct ReportPlan: Sendable {
             }
         }
         report.series = zip(report.series, points).map { label, figures in
-            var point = Statistics(StatisticsGroup(), figures, day: label.day)
+            var point = Metrics(StatisticsGroup(), figures, day: label.day)
             point.hour = label.hour
             return point
         }
-        report.total = Statistics(StatisticsGroup(), total, day: report.firstDay)
+        report.total = Metrics(StatisticsGroup(), total, day: report.firstDay)
         let present = CaseStatistics(backlog: figures(slices.count).backlog)
-        report.now = Statistics(StatisticsGroup(), present, day: "")
+        report.now = Metrics(StatisticsGroup(), present, day: "")
         report.busiestHours = hours.map { UInt64(clamping: $0) }
         let labels = empty.series.prefix(isByPoint ? .max : 1)
-        var rows = labels.map { _ in [Statistics]() }
+        var rows = labels.map { _ in [Metrics]() }
         let groups = StatisticsRow.sum(shards.flatMap(\.groups), periods: labels.count + 1)
         for (group, figures) in groups
         where group.period < labels.count && figures != CaseStatistics() {
-            var row = Statistics(group, figures, day: labels[group.period].day)
+            var row = Metrics(group, figures, day: labels[group.period].day)
             if isByPoint { row.hour = labels[group.period].hour }
             rows[group.period].append(row)
         }
-        report.groups = rows.flatMap { $0.sorted(by: Statistics.precedes) }
+        report.groups = rows.flatMap { $0.sorted(by: Metrics.precedes) }
         guard report.groups.count <= StatisticsService.rowsMax else {
             throw StatisticsService.tooMany
         }
@@ -136,10 +136,10 @@ struct ReportPlan: Sendable {
     /// Returns the dimensions of the breakdown.
     private static func parts(of request: ReportRequest) throws(WireError) -> [StatisticsQuery.Part]
     {
-        guard request.by == nil || request.seriesBy.isEmpty else {
+        guard request.groupBy == nil || request.seriesBy.isEmpty else {
             throw .invalid("series_by", "can't be combined with by")
         }
-        let asked = request.by.map { [$0] } ?? request.seriesBy
+        let asked = request.groupBy.map { [$0] } ?? request.seriesBy
         guard request.tag.isEmpty || !asked.contains(.tag) else {
             throw .invalid("tag", "can't be combined with a breakdown by tag")
         }
@@ -186,7 +186,7 @@ struct ReportPlan: Sendable {
         return StatisticsGroup(
             queue: name(request.queue).map { QueueID($0) },
             team: name(request.team).map { TeamID($0) },
-            agent: name(request.agent).map { PrincipalID($0) },
+            agent: name(request.agent).map { UserID($0) },
             channel: request.channel,
             tag: name(request.tag)
         )

@@ -30,7 +30,7 @@ struct StatisticsService: Sendable {
         guard actor.role == .supervisor || actor.role == .reviewer else {
             throw WireError.forbidden(actor.role, needs: "a supervisor or a reviewer")
         }
-        let zone = ZoneFiles.rules(named: context.system.machine.state.settings.zone) ?? .utc
+        let zone = ZoneFiles.rules(named: context.system.machine.state.settings.timeZone) ?? .utc
         let plan = try CountedPlan(
             request,
             zone: zone,
@@ -51,13 +51,13 @@ struct StatisticsService: Sendable {
     private func report(_ request: ReportRequest, _ reply: MessageReply<CaseReport>) {
         context.answering(reply) { actor throws(WireError) in
             try requireReader(actor)
-            let name = context.system.machine.state.settings.zone
+            let name = context.system.machine.state.settings.timeZone
             let zone = ZoneFiles.rules(named: name) ?? .utc
             let plan = try ReportPlan(request, zone: zone, now: context.clock.now())
             context.queryAll(plan.query, for: reply.context) { result in
                 reply.answer(result) { shards throws(WireError) in
                     var report = try plan.report(from: shards)
-                    report.zone = name
+                    report.timeZone = name
                     return report
                 }
             }
@@ -74,7 +74,7 @@ extension ReadReport: ShardQuery {
         guard let found = try shard.statistics(query, groupsMax: StatisticsService.rowsMax) else {
             throw StatisticsService.tooMany
         }
-        return found.map { StatisticsRow(group: $0, figures: $1) }
+        return found.map { StatisticsRow(group: $0, statistics: $1) }
     }
 }
 
@@ -90,8 +90,8 @@ extension StatisticsRow {
         var present: [StatisticsGroup: Backlog] = [:]
         for row in rows {
             var group = row.group
-            if group.period < periods { all[group, default: CaseStatistics()].add(row.figures) }
-            let backlog = group.period < periods ? Backlog() : row.figures.backlog
+            if group.period < periods { all[group, default: CaseStatistics()].add(row.statistics) }
+            let backlog = group.period < periods ? Backlog() : row.statistics.backlog
             group.period = periods
             present[group, default: Backlog()].add(backlog)
         }
@@ -108,7 +108,7 @@ extension StatisticsRow {
     }
 }
 
-extension Statistics {
+extension Metrics {
     init(_ group: StatisticsGroup, _ figures: CaseStatistics, day: String) {
         self.init()
         self.day = day
@@ -122,29 +122,29 @@ extension Statistics {
         resolvedByAI = figures.resolvedByAI
         closed = figures.closed
         reopened = figures.reopened
-        solvedAtOnce = figures.solvedAtOnce
-        thanks = figures.thanks
-        surveys = figures.surveys
-        ratings = figures.ratings
+        firstContactResolutions = figures.firstContactResolutions
+        noReplyNeeded = figures.noReplyNeeded
+        ratingCount = figures.ratingCount
+        ratingSum = figures.ratingSum
         satisfied = figures.satisfied
-        promised = figures.promised
-        inTime = figures.inTime
-        firstAnswer = Durations(figures.firstAnswer)
-        solution = Durations(figures.solution)
-        firstAnswerBusiness = Durations(figures.firstAnswerBusiness)
-        solutionBusiness = Durations(figures.solutionBusiness)
+        slaTargets = figures.slaTargets
+        slaMet = figures.slaMet
+        firstResponseTime = Durations(figures.firstResponseTime)
+        resolutionTime = Durations(figures.resolutionTime)
+        firstResponseBusinessTime = Durations(figures.firstResponseBusinessTime)
+        resolutionBusinessTime = Durations(figures.resolutionBusinessTime)
         replies = figures.replies
         missedCalls = figures.missedCalls
         reviews = figures.reviews
-        reviewRatings = figures.reviewRatings
+        reviewRatingSum = figures.reviewRatingSum
         // Clamp the backlog counts to zero. They are summed over shards that are read at different
         // times, so they can be negative.
-        waiting = UInt64(clamping: figures.backlog.waiting)
+        unassigned = UInt64(clamping: figures.backlog.unassigned)
         open = UInt64(clamping: figures.backlog.open)
         pending = UInt64(clamping: figures.backlog.pending)
     }
 
-    static func precedes(_ left: Statistics, _ right: Statistics) -> Bool {
+    static func precedes(_ left: Metrics, _ right: Metrics) -> Bool {
         left.sortKey.lexicographicallyPrecedes(right.sortKey)
     }
 

@@ -30,7 +30,7 @@ extension TriggerSet {
         _ state: SystemState
     ) -> [Trigger] {
         guard !isEmpty, !new.isSample else { return [] }
-        var facts = TriggerFacts(new, saying: ownText, at: at, state)
+        var facts = TriggerInput(new, saying: ownText, at: at, state)
         if let mail = new.firstMessage.interaction, mail.channel == .email {
             facts.headers = MailParser.headers(named: headerNames, in: mail.raw)
         }
@@ -46,7 +46,7 @@ extension ServiceContext {
     func runTriggers(
         on new: inout NewCase,
         saying ownText: String? = nil,
-        keeping chosen: ChosenValues = []
+        keeping chosen: ExplicitValues = []
     ) async -> TriggerOutcome {
         let state = system.machine.state
         var found = compiledTriggers.current(in: state)
@@ -63,7 +63,7 @@ extension ServiceContext {
     /// The same for the callback path. It needs no task unless a profile must be read.
     func runTriggers(
         on new: NewCase,
-        keeping chosen: ChosenValues,
+        keeping chosen: ExplicitValues,
         _ done: @escaping @Sendable (NewCase, TriggerOutcome) -> Void
     ) {
         let state = system.machine.state
@@ -89,14 +89,14 @@ extension ServiceContext {
     ) async throws -> CaseCommand {
         let state = system.machine.state
         guard record.visitor?.awaitsTitle == true, !compiledTriggers.current(in: state).isEmpty,
-            case .comment(let line) = command.action, let shard = shard(of: record.id),
+            case .reply(let line) = command.action, let shard = shard(of: record.id),
             var new = try await query(ReadCreation(id: record.id), of: shard)?.new,
-            let addressed = state.queueFacts(new.queue.id)
+            let addressed = state.queueRef(new.queue.id)
         else { return command }
         // A chat gets these values from triggers alone.
         (new.queue, new.priority, new.tags, new.fields) = (addressed, .normal, [], [])
         (new.title, new.firstMessage.text, new.spam) = (command.titleFromLine, line.text, nil)
-        let chosen: ChosenValues = new.isFollowUp ? .queue : []
+        let chosen: ExplicitValues = new.isFollowUp ? .queue : []
         await runTriggers(on: &new, keeping: chosen)
         // Triggers without words have acted already.
         guard var run = new.triggerRun,
@@ -117,7 +117,7 @@ extension ServiceContext {
     /// Drops the triggers that are for other companies than that in the customer's profile.
     func matchingCompany(_ triggers: [Trigger], of new: NewCase) async throws -> [Trigger] {
         guard triggers.needCompany else { return triggers }
-        let profile = try await profiles(of: [new.requester.principal]).first
+        let profile = try await profiles(of: [new.requester.identity]).first
         return triggers.matching(company: profile?.details.company ?? "")
     }
 }
@@ -125,9 +125,9 @@ extension ServiceContext {
 extension CreateRequest {
     /// The values of this request that win over triggers. A creator who takes the case keeps its
     /// queue, because they may not own a case in every other.
-    func chosenValues(by actor: Actor) -> ChosenValues {
-        var chosen: ChosenValues = actor.role.isStaff ? .notSpam : []
-        if !queue.isEmpty || asOwner || actor.role == .aiAgent { chosen.insert(.queue) }
+    func chosenValues(by actor: Actor) -> ExplicitValues {
+        var chosen: ExplicitValues = actor.role.isStaff ? .notSpam : []
+        if !queue.isEmpty || assignToMe || actor.role == .aiAgent { chosen.insert(.queue) }
         if priority != nil { chosen.insert(.priority) }
         return chosen
     }

@@ -78,8 +78,8 @@ extension TriggerMatch {
     fileprivate init(_ record: CaseRecord) {
         self.init()
         let customer = record.requester
-        (caseIDText, number, title) = (record.id.description, record.number, record.title)
-        from = [customer.address, customer.phone, customer.name].first { !$0.isEmpty } ?? ""
+        (idText, number, title) = (record.id.description, record.number, record.title)
+        from = [customer.email, customer.phone, customer.name].first { !$0.isEmpty } ?? ""
         createdAtMs = record.createdAt.rawValue
     }
 }

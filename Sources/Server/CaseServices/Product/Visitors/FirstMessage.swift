@@ -10,44 +10,44 @@ struct FirstMessage {
     /// A key has at least 128 bits as hexadecimal digits.
     private static let keyBytes = 32...128
 
-    let request: BeginRequest
+    let request: StartRequest
     let widget: WidgetRecord
     /// The visitor's id, made from a digest of their key. The key itself goes no further.
-    let visitor: PrincipalID
+    let visitor: UserID
     private let text: String
     private let state: SystemState
 
-    init(_ given: BeginRequest, _ state: SystemState) throws(WireError) {
+    init(_ given: StartRequest, _ state: SystemState) throws(WireError) {
         let request = try state.masked(given)
         widget = try state.requiredWidget(request.widget)
-        guard Self.keyBytes.contains(request.key.utf8.count),
-            request.key.utf8.allSatisfy({ (0x21...0x7E).contains($0) })
+        guard Self.keyBytes.contains(request.idempotencyKey.utf8.count),
+            request.idempotencyKey.utf8.allSatisfy({ (0x21...0x7E).contains($0) })
         else { throw .invalid("key", "takes 32 to 128 random ASCII characters") }
         text = try state.visitorsText(request.text, "text", isForm: request.form)
-        if request.identity.isEmpty, request.form || !request.address.isEmpty {
-            try state.checkReplyAddress(request.address, "address")
+        if request.identity.isEmpty, request.form || !request.email.isEmpty {
+            try state.checkReplyAddress(request.email, "address")
         }
         // A form's key is no secret. It must not begin or find a chat, and another message with
         // that key must not take this one's place.
-        let said = [request.name, request.address, request.subject, text].joined(separator: "\0")
+        let said = [request.name, request.email, request.subject, text].joined(separator: "\0")
         visitor =
             request.form
-            ? PrincipalID.visitor(named: "form \(widget.name) \(request.key) \(said)")
-            : widget.holder(ofKey: request.key)
+            ? UserID.visitor(named: "form \(widget.name) \(request.idempotencyKey) \(said)")
+            : widget.holder(ofKey: request.idempotencyKey)
         (self.request, self.state) = (request, state)
     }
 
-    var isEmpty: Bool { text.isEmpty && request.files.isEmpty }
+    var isEmpty: Bool { text.isEmpty && request.attachments.isEmpty }
 
     /// Identifies the creation, and selects the shard as `Upload` does. The JWT is no part of it,
     /// because a page that is loaded again has a new one.
     var scope: IdempotencyScope {
         var said = request
-        (said.key, said.identity, said.language) = ("", "", "")
+        (said.idempotencyKey, said.identity, said.language) = ("", "", "")
         return IdempotencyScope(
-            principal: visitor,
+            user: visitor,
             method: CasesMethods.create.path,
-            key: BeginRequest.createKey,
+            key: StartRequest.createKey,
             requestHash: SHA256Digest(hashing: said.encodedBytes)
         )
     }
@@ -55,14 +55,14 @@ struct FirstMessage {
     /// Returns the case to create. It has no acknowledgement, because the address may be anybody's.
     func newCase(signed identity: SignedIdentity?) throws(WireError) -> NewCase {
         var requester = Requester(
-            principal: visitor,
+            identity: visitor,
             name: identity?.shownName(state)
                 ?? TextHygiene.line(request.name, bytesMax: CaseLimits.nameBytesMax),
-            address: identity?.email ?? request.address
+            email: identity?.email ?? request.email
         )
         if let identity {
             try identity.check(state)
-            requester.principal = state.requester(forAddress: identity.email) ?? visitor
+            requester.identity = state.requester(forAddress: identity.email) ?? visitor
         }
         let subject = TextHygiene.line(request.subject, bytesMax: CaseLimits.titleBytesMax)
         let language = Language.forEmails(String(request.language.prefix(16)))?.code
@@ -80,10 +80,10 @@ struct FirstMessage {
     }
 }
 
-extension PrincipalID {
-    fileprivate static func visitor(named name: String) -> PrincipalID {
+extension UserID {
+    fileprivate static func visitor(named name: String) -> UserID {
         let digest = SHA256Digest(hashing: Array(name.utf8))
-        return PrincipalID("visitor:" + Hex.encode(digest.bytes.prefix(16)))
+        return UserID("visitor:" + Hex.encode(digest.bytes.prefix(16)))
     }
 }
 
@@ -103,7 +103,7 @@ extension SignedIdentity {
 
 extension WidgetRecord {
     /// The ID of the visitor who begins a chat with this key.
-    func holder(ofKey key: String) -> PrincipalID {
+    func holder(ofKey key: String) -> UserID {
         .visitor(named: "chat \(name) \(generation) \(key)")
     }
 
@@ -112,17 +112,17 @@ extension WidgetRecord {
         saying text: String,
         titled subject: String? = nil,
         of requester: Requester,
-        holder: PrincipalID,
+        holder: UserID,
         signedAs: String,
         language: String? = nil,
         page: String = "",
         isForm: Bool = false,
         _ state: SystemState
     ) throws(WireError) -> NewCase {
-        guard let queue = state.queueFacts(queue) else { throw state.noWidget }
+        guard let queue = state.queueRef(queue) else { throw state.noWidget }
         let t = state.language(preferring: nil)
         let title = subject ?? ChatTitle.of(text)
-        let who = requester.name.isEmpty ? requester.address : requester.name
+        let who = requester.name.isEmpty ? requester.email : requester.name
         let usual =
             isForm
             ? t("Message from \(who)")

@@ -16,7 +16,7 @@ extension VisitorService {
     static let followUpsMax = 32
 
     @Sendable
-    func send(_ request: SendLineRequest, _ call: RPCContext) async throws -> VisitorReceipt {
+    func send(_ request: SendMessageRequest, _ call: RPCContext) async throws -> VisitorReceipt {
         let caller = try await context.authenticated(call, asAdmin: false)
         guard
             var access = context.sealedToken(in: call.metadata["authorization"] ?? ""),
@@ -27,9 +27,9 @@ extension VisitorService {
         var command = context.command(
             caller,
             target: id,
-            action: .comment(.init(text: request.text))
+            action: .reply(.init(text: request.text))
         )
-        command.files = try context.files(request.files, of: caller, in: shard)
+        command.attachments = try context.files(request.attachments, of: caller, in: shard)
         let isRepeat = try context.admitVisitors(&command, line: line)
         for step in 0..<Self.followUpsMax {
             // A shard remembers refusals too, so each case needs its own scope for the line.
@@ -43,7 +43,7 @@ extension VisitorService {
                 readsFirst: isRepeat || step > 0
             )
             if version == nil, step == 0, try await isLastThanks(command, after: id) {
-                return .with { $0.caseIDText = id.description }
+                return .with { $0.idText = id.description }
             }
             if version == nil {
                 let next = try await followUp(id, with: command, line, access, in: shard)
@@ -61,7 +61,7 @@ extension VisitorService {
             guard let version else { continue }
             let isSuspended = id == caller.onlyCase ? false : try await record(id).isSuspended
             return .with {
-                ($0.caseIDText, $0.version) = (id.description, version)
+                ($0.idText, $0.version) = (id.description, version)
                 if id != caller.onlyCase { $0.token = access.text(context.tokenSeal) }
                 $0.suspended = isSuspended
             }
@@ -72,7 +72,7 @@ extension VisitorService {
     /// True if a line only says thanks for a closed chat that nothing continues. A follow-up would
     /// ring at an agent for it.
     private func isLastThanks(_ line: CaseCommand, after closed: CaseID) async throws -> Bool {
-        guard case .comment(let message) = line.action, line.files.isEmpty,
+        guard case .reply(let message) = line.action, line.attachments.isEmpty,
             AgentConversation.isThanks(message.text)
         else { return false }
         let old = try await record(closed)
@@ -126,21 +126,21 @@ extension VisitorService {
     ) async throws -> (id: CaseID, beginsWithLine: Bool) {
         let (state, network) = (context.system.machine.state, comment.actor.origin)
         let scope = IdempotencyScope(
-            principal: access.holder,
+            user: access.holder,
             method: "\(line.method) follow-up",
             key: closed.description,
             requestHash: line.digest
         )
-        let claim = ReadClaim(key: scope.key, channel: scope.principal)
+        let claim = ReadClaim(key: scope.key, channel: scope.user)
         let old = try await record(closed)
         if try await context.query(claim, of: shard) == nil {
             guard CaseMachine.maySee(comment.actor, old),
-                case .comment(let message) = comment.action
+                case .reply(let message) = comment.action
             else { throw WireError.notFound }
             var new = try state.requiredWidget(access.widget).newCase(
                 saying: message.text,
                 // The title must not tell a stranger the name that staff have filled in.
-                of: old.isUnverified ? Requester(principal: access.holder) : old.requester,
+                of: old.isUnverified ? Requester(identity: access.holder) : old.requester,
                 holder: access.holder,
                 signedAs: old.visitor?.signedAs ?? "",
                 state
@@ -149,17 +149,17 @@ extension VisitorService {
             new.follow(old, state)
             await context.runTriggers(on: &new, keeping: .queue)
             // A new question after "That helped" is for the AI agent again.
-            if old.owner == .assistant, ChatTitle.of(message.text) != nil {
+            if old.assignee == .assistant, ChatTitle.of(message.text) != nil {
                 await context.consultAssistant(on: &new, saying: message.text, language: nil)
             }
             // A visitor may close their own case, so a follow-up counts as any new case does.
-            new.spam = try await count(new, files: comment.files, as: scope, from: network)
+            new.spam = try await count(new, files: comment.attachments, as: scope, from: network)
             var command = context.command(
                 Self.intake(from: network),
                 target: nil,
                 action: .create(new)
             )
-            command.files = comment.files
+            command.attachments = comment.attachments
             command.claim = ContactClaim(
                 key: ShardCommand.digest(ofName: scope.key),
                 contentHash: .zero
@@ -193,28 +193,28 @@ extension ServiceContext {
     ) throws(WireError) -> Bool {
         let state = system.machine.state
         switch command.action {
-        case .comment(let message):
+        case .reply(let message):
             let text = try state.visitorsText(message.text, "text")
-            guard !text.isEmpty || !command.files.isEmpty else {
+            guard !text.isEmpty || !command.attachments.isEmpty else {
                 throw .invalid("text", "is required")
             }
             // The rules take a message without text only if an interaction carries it.
             let carrier = text.isEmpty ? Interaction(channel: .api) : nil
-            command.action = .comment(CaseMessage(text: text, interaction: carrier))
+            command.action = .reply(CaseMessage(text: text, interaction: carrier))
             command.titleFromLine = ChatTitle.of(text) ?? ""
         case .acceptSolution(let words):
             command.action = .acceptSolution(words: try state.visitorsText(words, "words"))
         case .rejectSolution(let reason):
             command.action = .rejectSolution(reason: try state.visitorsText(reason, "reason"))
-        case .submitSurvey(var survey):
+        case .rate(var survey):
             survey.text = try state.visitorsText(survey.text, "text")
-            command.action = .submitSurvey(survey)
+            command.action = .rate(survey)
         case .update(var update):
             guard update.encodedBytes.count <= 4 * CaseLimits.nameBytesMax else {
                 throw .invalid("update", "is too long")
             }
-            if let address = update.requesterAddress {
-                try state.checkReplyAddress(address, FieldName.requesterAddress)
+            if let address = update.requesterEmail {
+                try state.checkReplyAddress(address, FieldName.requesterEmail)
             }
             update.requesterName = update.requesterName.map {
                 TextHygiene.line($0, bytesMax: CaseLimits.nameBytesMax)

@@ -37,7 +37,7 @@ extension VisitorService {
         var token = try access(to: chat, for: holder, in: widget.name)
         token.expiresAt = min(token.expiresAt, end)
         receipt.token = token.text(context.tokenSeal)
-        (receipt.caseIDText, receipt.version) = (chat.id.description, chat.version)
+        (receipt.idText, receipt.version) = (chat.id.description, chat.version)
         (receipt.number, receipt.suspended) = (chat.number, chat.isSuspended)
         return receipt
     }
@@ -50,7 +50,7 @@ extension VisitorService {
     ) async throws -> CaseRecord? {
         guard let id = CaseID(request.guestCase), let shard = context.shard(of: id),
             let found = try await context.query(ReadRecord(id), of: shard),
-            !found.isUnverified || found.chat?.holder == widget.holder(ofKey: request.key),
+            !found.isUnverified || found.chat?.holder == widget.holder(ofKey: request.guestKey),
             goesOn(found, in: widget)
         else { return nil }
         return found
@@ -70,7 +70,7 @@ extension VisitorService {
             let action = CaseAction.signIn(
                 subject: user.subject,
                 name: user.shownName(state),
-                address: user.email
+                email: user.email
             )
             let token = try access(to: chat, for: holder, in: widget)
             try await propose(action, on: chat, with: token, from: network)
@@ -86,7 +86,7 @@ extension VisitorService {
     ) async throws -> CaseRecord? {
         guard let contact = ContactURI.mail(user.email) else { return nil }
         var query = CaseQuery(scope: nil)
-        query.requesters = [PrincipalID(contact)]
+        query.requesters = [UserID(contact)]
         let known = context.system.machine.state.requester(forAddress: user.email)
         if let known, !query.requesters.contains(known) {
             query.requesters.append(known)
@@ -126,7 +126,7 @@ extension VisitorService {
             guard !chain.contains(where: { $0.id == id }), let shard = context.shard(of: id),
                 let chat = try await context.query(ReadRecord(id), of: shard),
                 chat.chat?.holder == token.holder, goesOn(chat, in: widget),
-                chat.isUnverified || token.requester == chat.requester.principal
+                chat.isUnverified || token.requester == chat.requester.identity
             else { continue }
             chain.append(chat)
             let links = chat.links.filter { $0.kind == .followUpOf || $0.kind == .followedUpBy }
@@ -152,7 +152,7 @@ extension VisitorService {
         var actor = token.actor(in: context.system.machine.state)
         actor.origin = network
         let scope = IdempotencyScope(
-            principal: token.holder,
+            user: token.holder,
             method: action.name.label,
             key: Hex.encode(ServiceContext.randomBytes(16)),
             requestHash: .zero
@@ -164,11 +164,11 @@ extension VisitorService {
 
 extension CaseRecord {
     fileprivate var isOpenChat: Bool { status.isLive || status == .resolved }
-    fileprivate var lastLineAt: Timestamp { lastMessage?.at ?? createdAt }
+    fileprivate var lastLineAt: Timestamp { lastMessage?.createdAt ?? createdAt }
 
     /// True if the site has vouched for this very user. Two of its users may have one address.
     fileprivate func isChat(of user: SignedIdentity) -> Bool {
         !isUnverified && visitor?.signedAs.hasSameBytes(as: user.subject) == true
-            && ContactURI.mail(requester.address) == ContactURI.mail(user.email)
+            && ContactURI.mail(requester.email) == ContactURI.mail(user.email)
     }
 }

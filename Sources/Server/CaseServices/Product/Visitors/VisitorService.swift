@@ -19,7 +19,7 @@ struct VisitorService: Sendable {
     private static let factsBytesMax = 2 * RequestLimits.valueBytesMax
 
     let accounts: MailAccounts
-    let outlooks: ChatOutlooks
+    let availability: ChatAvailabilityCache
     /// The memory for first messages while they arrive. Each network address has a share.
     let arrivals = ArrivalBudget(bytesMax: 32 << 20, shareBytes: 2 << 20)
 
@@ -32,7 +32,7 @@ struct VisitorService: Sendable {
         context.serveAnybody(&router, VisitorsMethods.send, send)
         context.serveAnybody(&router, VisitorsMethods.end, end)
         router.gate = { admit($0) }
-        context.serveAnybody(&router, VisitorsMethods.begin, begin)
+        context.serveAnybody(&router, VisitorsMethods.start, begin)
         context.serveAnybody(&router, VisitorsMethods.prepareUploads, prepareUploads)
         router.messageBytesMax = Self.factsBytesMax
         context.serveAnybody(&router, VisitorsMethods.resume, resume)
@@ -46,11 +46,11 @@ struct VisitorService: Sendable {
     @Sendable private func describe(
         _ request: DescribeWidgetRequest,
         _: RPCContext
-    ) async throws -> WidgetFacts {
+    ) async throws -> WidgetInfo {
         let (widget, state) = try await withDirectory {
             (try $0.requiredWidget(request.widget), $0)
         }
-        let outlook = await outlooks.outlook(for: widget.queue)
+        let outlook = await availability.availability(for: widget.queue)
         let user =
             request.identity.isEmpty
             ? nil
@@ -67,10 +67,10 @@ struct VisitorService: Sendable {
             $0.repliesNow = outlook.repliesNow && !wouldSuspend
             $0.opensAtMs = outlook.opensAt?.rawValue ?? 0
             $0.email = state.mailSender(for: widget.queue, writtenTo: [])?.address ?? ""
-            $0.sendsEmail = state.mailFacts != nil && !$0.email.isEmpty
+            $0.sendsEmail = state.mailContext != nil && !$0.email.isEmpty
             $0.aiAgent = state.assistantServes(widget.queue) && !wouldSuspend
             $0.hasArticles = state.articles.contains(where: \.isPublic)
-            $0.lineBytesMax = UInt32(state.settings.visitorLineBytes)
+            $0.messageBytesMax = UInt32(state.settings.visitorLineBytes)
         }
     }
 
@@ -85,7 +85,7 @@ struct VisitorService: Sendable {
     // MARK: The first message
 
     @Sendable
-    private func begin(_ request: BeginRequest, _ call: RPCContext) async throws -> VisitorReceipt {
+    private func begin(_ request: StartRequest, _ call: RPCContext) async throws -> VisitorReceipt {
         let network = context.callerNetwork(call)
         let first = try await withDirectory { try FirstMessage(request, $0) }
         guard !first.isEmpty else { throw WireError.invalid("text", "is required") }
@@ -98,7 +98,7 @@ struct VisitorService: Sendable {
         case .otherContent: throw WireError(CaseRefusal.keyReused)
         case .remembered, .unknown:
             let uploader = Actor(id: first.visitor, role: .requester)
-            let files = try context.files(request.files, of: uploader, in: shard)
+            let files = try context.files(request.attachments, of: uploader, in: shard)
             let admitted = try await admit(first, files: files, from: network)
             var new = admitted.new
             // The setting `visitor-cases` counts the case itself.
@@ -114,12 +114,12 @@ struct VisitorService: Sendable {
                 target: nil,
                 action: .create(new)
             )
-            command.files = files
+            command.attachments = files
             created = try await context.propose(.onCase(command, scope), to: shard)
                 .refusalAsError.get()
         }
         let id = created.id
-        var receipt = VisitorReceipt.with { ($0.caseIDText, $0.version) = (id.description, 1) }
+        var receipt = VisitorReceipt.with { ($0.idText, $0.version) = (id.description, 1) }
         receipt.number = created.number
         if created.status == .deleted { receipt.suspended = try await record(id).isSuspended }
         if !request.form {
@@ -137,7 +137,7 @@ struct VisitorService: Sendable {
     }
 
     /// Returns the end of the token for a signed-in customer's first message.
-    private func accessEnd(for request: BeginRequest) async -> Timestamp {
+    private func accessEnd(for request: StartRequest) async -> Timestamp {
         let state = context.system.machine.state
         do {
             return try await verify(request.identity, request.widget, state).accessEnd
@@ -148,7 +148,7 @@ struct VisitorService: Sendable {
     }
 
     @Sendable private func prepareUploads(
-        _ request: BeginRequest,
+        _ request: StartRequest,
         _ call: RPCContext
     ) async throws -> UploadPermit {
         let network = context.callerNetwork(call)
@@ -228,13 +228,13 @@ struct VisitorService: Sendable {
     /// The channel that creates a visitor's case.
     static func intake(isForm: Bool = false, from network: String) -> Actor {
         let name = IdempotencyScope.channelPrefix + (isForm ? "form" : "chat")
-        return Actor(id: PrincipalID(name), role: .intake, origin: network)
+        return Actor(id: UserID(name), role: .intake, origin: network)
     }
 
     /// Returns access to a chat that `visitor` began. Throws `notFound` once that has ended.
     func access(
         to record: CaseRecord,
-        for visitor: PrincipalID,
+        for visitor: UserID,
         in widget: String
     ) throws -> SealedToken {
         let state = context.system.machine.state
@@ -249,7 +249,7 @@ struct VisitorService: Sendable {
     /// Returns access to another case of the chat that `token` opens. A guest's token leads to no
     /// case that has become a signed-in customer's.
     func access(to record: CaseRecord, after token: SealedToken) throws -> SealedToken {
-        guard record.isUnverified || token.requester == record.requester.principal else {
+        guard record.isUnverified || token.requester == record.requester.identity else {
             throw WireError.notFound
         }
         var next = try access(to: record, for: token.holder, in: token.widget)

@@ -27,7 +27,7 @@ final class WatchService: ShardListener {
     private let context: ServiceContext
     private let streams = Mutex<[UInt64: WatchStream]>([:])
     /// The user of each stream that the agents' web UI has opened, keyed by stream ID.
-    private let desks = Mutex<[UInt64: PrincipalID]>([:])
+    private let desks = Mutex<[UInt64: UserID]>([:])
     private let slots = Mutex(WatchSlots())
     private let isStopped = Mutex(false)
     private let isRecheckScheduled = Mutex(false)
@@ -105,13 +105,13 @@ final class WatchService: ShardListener {
         _ request: WatchRequest,
         _ actor: Actor
     ) throws(WireError) {
-        guard request.gatherMs <= Self.gatherMillisecondsMax else {
-            throw WireError.invalid("gather_ms", "must be at most \(Self.gatherMillisecondsMax)")
+        guard request.batchMs <= Self.gatherMillisecondsMax else {
+            throw WireError.invalid("batch_ms", "must be at most \(Self.gatherMillisecondsMax)")
         }
         let filter = WatchFilter(
             only: try only(request.caseIDText),
             list: try request.list.map { filter throws(WireError) in try list(filter, actor) },
-            gatherMilliseconds: Int64(request.gatherMs),
+            gatherMilliseconds: Int64(request.batchMs),
             isDesk: request.desk && (actor.role == .agent || actor.role == .supervisor),
             wantsHints: request.hints
         )
@@ -181,7 +181,7 @@ final class WatchService: ShardListener {
         }
         let query = try context.query(request, actor)
         guard query.isByColumns, query.updatedSince == nil, query.channel == nil,
-            request.order == nil, request.words.isEmpty,
+            request.order == nil, request.query.isEmpty,
             request.pageSize == 0, request.pageToken.isEmpty
         else {
             let reason = "takes no order, page, tag, channel, words or time"
@@ -209,7 +209,7 @@ final class WatchService: ShardListener {
             filter: filter
         )
         // A token of one case has slots of its own, so it can't end its customer's other watches.
-        let holder = actor.onlyCase.map { PrincipalID("\(actor.id.rawValue) \($0)") } ?? actor.id
+        let holder = actor.onlyCase.map { UserID("\(actor.id.rawValue) \($0)") } ?? actor.id
         let limit = actor.onlyCase == nil ? WatchSlots.callerMax : WatchSlots.caseMax
         let (id, leaver) = slots.withLock {
             $0.begin(

@@ -17,7 +17,7 @@ struct WatchSlots {
     static let nodeMax = 10_000
 
     private struct Slot {
-        let caller: PrincipalID
+        let caller: UserID
         let isCustomer: Bool
         let network: String?
     }
@@ -25,7 +25,7 @@ struct WatchSlots {
     private var last: UInt64 = 0
     private var slots: [UInt64: Slot] = [:]
     /// Each caller's watch IDs, oldest first.
-    private var callers: [PrincipalID: [UInt64]] = [:]
+    private var callers: [UserID: [UInt64]] = [:]
     /// The number of watches of each customer, or of each network address's visitors.
     private var networks: [String: Int] = [:]
 
@@ -36,7 +36,7 @@ struct WatchSlots {
     /// be evicted. `network` names the customer, or a visitor's address: the one with the most watches
     /// gives way first.
     mutating func begin(
-        _ caller: PrincipalID,
+        _ caller: UserID,
         isCustomer: Bool,
         limit: Int = callerMax,
         network: String? = nil

@@ -169,7 +169,7 @@ final class WatchStream: Sendable {
 
     /// Moves a resting stream of one case past the changes of other cases, which `news` reads from
     /// a position. Returns false if the stream must read the feed itself.
-    func skip(_ shard: Int, _ news: (_ after: UInt64) -> FeedNews?) -> Bool {
+    func skip(_ shard: Int, _ news: (_ after: UInt64) -> FeedChanges?) -> Bool {
         guard let only = filter.only,
             let position = state.withLock({ $0.restingPosition(in: shard) }),
             let found = news(position), !found.cases.contains(only)
@@ -194,7 +194,7 @@ final class WatchStream: Sendable {
         }
         send(
             .with {
-                ($0.caseIDText, $0.hint) = (hint.id.description, hint.hint)
+                ($0.idText, $0.hint) = (hint.id.description, hint.hint)
                 guard let staff = hint.by else { return }
                 $0.actor = staff.rawValue
                 $0.actorName = context.system.machine.state.publicName(of: staff)
@@ -382,18 +382,18 @@ extension WatchEvent {
     /// Builds the event that `actor` receives for a change, without the resume token.
     fileprivate init(_ item: FeedItem, _ view: FeedView, for actor: Actor) {
         self.init()
-        caseIDText = item.caseID.description
+        idText = item.caseID.description
         let isCustomer = actor.role == .requester
         if !isCustomer { setCursorBefore(item, for: actor) }
         guard view == .changed else {
-            gone = true
+            removed = true
             return
         }
         version = item.version
-        atMs = item.at.rawValue
+        createdAtMs = item.at.rawValue
         action = item.action.label
         status = item.after.status
-        owner = item.after.owner?.rawValue ?? ""
+        assignee = item.after.assignee?.rawValue ?? ""
         self.actor = item.by.rawValue
         guard !isCustomer else { return }
         queue = item.after.queue.rawValue
@@ -407,22 +407,22 @@ extension WatchEvent {
         _ state: SystemState
     ) {
         let outlines = [item.after, item.before ?? item.after]
-        guard actor.role == .supervisor, outlines.contains(where: { $0.needsHelpSince != nil })
+        guard actor.role == .supervisor, outlines.contains(where: { $0.alertedSince != nil })
         else { return }
         let queues = state.queuesCalling(actor.id)
-        let calls = outlines.map { $0.needsHelpSince != nil && queues.contains($0.queue) }
-        needsYourHelp = calls[0]
-        if before != nil { before?.needsYourHelp = calls[1] }
+        let calls = outlines.map { $0.alertedSince != nil && queues.contains($0.queue) }
+        alertsYou = calls[0]
+        if before != nil { before?.alertsYou = calls[1] }
     }
 
-    /// Sets the case's previous status, owner, queue and team. They are empty if the case is new or
+    /// Sets the case's previous status, assignee, queue and team. They are empty if the case is new or
     /// was not visible to the caller.
     private mutating func setCursorBefore(_ item: FeedItem, for actor: Actor) {
         guard item.before != nil || item.version == 1 else { return }
-        before = WatchPlace()
+        before = PreviousState()
         guard let known = item.before, known.isVisible(to: actor, as: item.caseID) else { return }
         before?.status = known.status
-        before?.owner = known.owner?.rawValue ?? ""
+        before?.assignee = known.assignee?.rawValue ?? ""
         before?.queue = known.queue.rawValue
         before?.team = known.team.rawValue
     }

@@ -53,7 +53,7 @@ final class WatchWaker: Sendable {
             return state.narrow[shard].map { Array($0.values) } ?? []
         }
         // Nearly all streams are at the same position.
-        var news: [UInt64: FeedNews?] = [:]
+        var news: [UInt64: FeedChanges?] = [:]
         for stream in streams {
             let hasSkipped = stream.skip(Int(shard.rawValue)) { position in
                 if let known = news[position] { return known }
@@ -66,7 +66,7 @@ final class WatchWaker: Sendable {
     }
 
     /// Returns nil if one local page does not hold all items after `position`.
-    private func read(_ shard: ShardID, after position: UInt64) -> FeedNews? {
+    private func read(_ shard: ShardID, after position: UInt64) -> FeedChanges? {
         let (index, route) = (Int(shard.rawValue), context.shards[Int(shard.rawValue)])
         guard route.readsHere, let machine = route.local?.machine else { return nil }
         do {
@@ -74,7 +74,10 @@ final class WatchWaker: Sendable {
             guard case .items(let items) = page, items.count < WatchService.batchMax else {
                 return nil
             }
-            return FeedNews(cases: Set(items.map(\.caseID)), end: items.last?.position ?? position)
+            return FeedChanges(
+                cases: Set(items.map(\.caseID)),
+                end: items.last?.position ?? position
+            )
         } catch {
             return nil  // Each stream then reads for itself, and reports the failure.
         }
@@ -82,7 +85,7 @@ final class WatchWaker: Sendable {
 }
 
 /// The cases that have changed in a shard's feed since a position, and the feed's last position.
-struct FeedNews {
+struct FeedChanges {
     let cases: Set<CaseID>
     let end: UInt64
 }

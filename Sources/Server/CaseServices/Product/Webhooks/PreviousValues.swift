@@ -17,7 +17,9 @@ extension PreviousValues {
         if let old = item.before {
             let new = item.after
             if old.status != new.status { set("status", \.status, old.status) }
-            if old.owner != new.owner { set("assignee", \.assignee, old.owner?.rawValue ?? "") }
+            if old.assignee != new.assignee {
+                set("assignee", \.assignee, old.assignee?.rawValue ?? "")
+            }
             if old.queue != new.queue { set("queue", \.queue, old.queue.rawValue) }
             if old.team != new.team { set("team", \.team, old.team.rawValue) }
             if old.priority != new.priority { set("priority", \.priority, old.priority) }
@@ -79,7 +81,7 @@ extension PreviousValues {
         case FieldName.externalID: set("external_id", \.externalID, old)
         case FieldName.requester: set("requester.identity", \.requester.identity, old)
         case FieldName.requesterName: set("requester.name", \.requester.name, old)
-        case FieldName.requesterAddress: set("requester.email", \.requester.email, old)
+        case FieldName.requesterEmail: set("requester.email", \.requester.email, old)
         case FieldName.requesterPhone: set("requester.phone", \.requester.phone, old)
         case _ where name.hasPrefix(FieldName.customPrefix):
             let custom = String(name.dropFirst(FieldName.customPrefix.count))

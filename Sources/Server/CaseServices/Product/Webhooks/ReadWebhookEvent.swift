@@ -68,11 +68,11 @@ extension ReadWebhookEvent: ShardQuery {
         for case .mergedInto(let target) in events { change.mergedInto = target.description }
         change = change.typed(Self.types(of: item, events, change))
         guard change.firstType(among: self.events) != nil else { return nil }
-        change.record = try GetCase(caller: caller, id: item.caseID, request: .init()).answer(
+        change.case = try GetCase(caller: caller, id: item.caseID, request: .init()).answer(
             about: record,
             in: shard
         )
-        change.record?.actions = []
+        change.case?.actions = []
         return change
     }
 
@@ -102,9 +102,9 @@ extension ReadWebhookEvent: ShardQuery {
         of item: FeedItem,
         _ record: CaseRecord,
         in shard: ShardReader
-    ) throws -> [CaseEntry] {
+    ) throws -> [Entry] {
         guard item.entryCount > 0 else { return [] }
-        var page = HistoryRequest()
+        var page = ListEntriesRequest()
         page.afterEntry = item.firstEntry - 1
         page.pageSize = min(item.entryCount, UInt32(CasesService.pageMax))
         return try GetHistory(caller: caller, id: item.caseID, request: page).answer(
@@ -122,15 +122,15 @@ extension ReadWebhookEvent: ShardQuery {
         var found: Set<WebhookEventType> = item.version == 1 ? [.created] : []
         for entry in change.entries {
             switch entry.kind {
-            case .comment where entry.author.type == .customer: found.insert(.customerReplied)
-            case .comment where entry.author.type == .thirdParty: found.insert(.thirdPartyReplied)
-            case .comment where entry.author.type != .system: found.insert(.agentReplied)
+            case .reply where entry.author.type == .customer: found.insert(.customerReplied)
+            case .reply where entry.author.type == .thirdParty: found.insert(.thirdPartyReplied)
+            case .reply where entry.author.type != .system: found.insert(.agentReplied)
             case .note: found.insert(.noteAdded)
-            case .survey: found.insert(.rated)
+            case .rating: found.insert(.rated)
             default: break
             }
         }
-        for case .serviceLevel(_, let isLate) in events where isLate { found.insert(.slaBreached) }
+        for case .sla(_, let isLate) in events where isLate { found.insert(.slaBreached) }
         if !change.mergedInto.isEmpty { found.insert(.merged) }
         if let before = item.before, before.status != item.after.status {
             found.insert(.statusChanged)

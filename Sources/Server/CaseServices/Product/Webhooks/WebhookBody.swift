@@ -15,14 +15,14 @@ extension WebhookEvent {
         let t = Language.named(state.settings.language) ?? .english
         let kind = WebhookEventType(rawValue: type)
         let headline = kind?.title(t) ?? type
-        guard let record = data.record else {
+        guard let record = data.case else {
             let customer = data.customer.map { $0.name.isEmpty ? $0.id : $0.name }
             text = "\(headline): \(customer.map { Self.inert($0) } ?? data.number.description)"
             return
         }
         let status = kind == .statusChanged ? data.status.map { " (\(t.word(for: $0)))" } : nil
         // Without a public URL, the case's is one that only the node's own network reaches.
-        let link = state.settings.deskAddress.isEmpty ? "" : " \(record.url)"
+        let link = state.settings.publicURL.isEmpty ? "" : " \(record.url)"
         text = "\(headline)\(status ?? ""): “\(Self.inert(record.title))” \(data.number)\(link)"
     }
 
@@ -44,7 +44,7 @@ extension WebhookEvent {
     /// Source: adaptivecards.io, schema 1.4.
     private func teamsMessage(_ t: Language) -> JSONValue {
         var (line, actions) = (text, [JSONValue]())
-        if let url = data?.record?.url, text.hasSuffix(" \(url)") {
+        if let url = data?.case?.url, text.hasSuffix(" \(url)") {
             line.removeLast(url.count + 1)
             let title: String = t("Open case")
             let open: JSONValue = ["type": "Action.OpenUrl", "title": title, "url": url]

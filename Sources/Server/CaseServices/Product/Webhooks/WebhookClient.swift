@@ -60,9 +60,9 @@ struct WebhookClient: Sendable {
             request.headers = try await headers(event.id, body, for: webhook)
             let status = try await connections.send(request).status
             // Otherwise any customer could have an event set aside with one long message.
-            if status == 413, webhook.format == .json, data.record != nil || data.profile != nil {
+            if status == 413, webhook.format == .json, data.case != nil || data.profile != nil {
                 var (short, rest) = (event, data)
-                (rest.record, rest.entries, rest.profile, rest.previous) = (nil, [], nil, nil)
+                (rest.case, rest.entries, rest.profile, rest.previous) = (nil, [], nil, nil)
                 rest.truncated = true
                 short.data = rest
                 return await send(short, to: webhook, after: last)
@@ -70,17 +70,17 @@ struct WebhookClient: Sendable {
             delivery.status = UInt32(clamping: status)
             if delivery.isRefusal { delivery.refusals += 1 }
             if status / 100 != 2 {
-                delivery.problem =
+                delivery.error =
                     "the receiver answered with HTTP \(status)"
                     + (status / 100 == 3 ? ", and redirects are not followed" : "")
             }
         } catch let error as EndpointError {
-            delivery.problem = verdicts.refusal.map { "the URL \($0)" } ?? error.description
+            delivery.error = verdicts.refusal.map { "the URL \($0)" } ?? error.description
         } catch {
-            delivery.problem =
+            delivery.error =
                 "no running node can decrypt the signing secret or the header's value: replace them"
         }
-        delivery.at = accounts.context.clock.now().rawValue
+        delivery.createdAt = accounts.context.clock.now().rawValue
         return delivery
     }
 

@@ -114,7 +114,7 @@ actor WebhookJob: ShardListener {
             run.client = WebhookClient(accounts)
             run.schedule.retryAtOnce()
         }
-        let test = webhook.progress.latest.first { $0.source == nil && $0.problem.isEmpty }
+        let test = webhook.progress.latest.first { $0.source == nil && $0.error.isEmpty }
         let isTested = test.map { !run.webhook.progress.latest.contains($0) } ?? false
         let hasRoom = webhook.progress.setAside.count < run.webhook.progress.setAside.count
         run.webhook.progress = webhook.progress

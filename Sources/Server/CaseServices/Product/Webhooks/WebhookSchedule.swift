@@ -134,14 +134,14 @@ struct WebhookSchedule {
         }
         let attempts = [probe?.delivery, delivery].compactMap { $0 }
         unreported = Array((attempts + unreported).prefix(WebhookProgress.latestMax))
-        guard let delivery, !delivery.problem.isEmpty else {
+        guard let delivery, !delivery.error.isEmpty else {
             shard.move(to: position)
             shard.mayHaveNews = shard.mayHaveNews || hasMore
             return
         }
         shard.mayHaveNews = true
         if let probe {
-            let hasFailed = probe.delivery?.problem.isEmpty == false
+            let hasFailed = probe.delivery?.error.isEmpty == false
             shard.overtake = WebhookOvertake(
                 shard: step.shard,
                 subject: probe.subject,

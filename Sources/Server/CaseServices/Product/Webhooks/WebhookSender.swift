@@ -127,12 +127,12 @@ struct WebhookSender: Sendable {
     // MARK: Completing
 
     private func completing(ofCase found: WebhookChange) async throws -> WebhookChange? {
-        guard var record = found.record else { return found }
-        var (change, history) = (found, HistoryResponse())
+        guard var record = found.case else { return found }
+        var (change, history) = (found, ListEntriesResponse())
         history.entries = change.entries
         GetCase.finish(&record, for: reader.role, context)
         GetHistory.finish(&history, for: reader.role, context)
-        change.record = record
+        change.case = record
         guard webhook.format == .json else { return change }
         let others = GetCase.otherCases(in: record) + GetHistory.otherCases(in: history)
         if !others.isEmpty {
@@ -140,11 +140,11 @@ struct WebhookSender: Sendable {
             GetCase.add(numbers: numbers, to: &record)
             GetHistory.add(numbers: numbers, to: &history)
         }
-        (change.record, change.entries) = (record, history.entries)
+        (change.case, change.entries) = (record, history.entries)
         var customer = WebhookCustomer()
-        (customer.id, customer.name) = (record.requester.principal.rawValue, record.requester.name)
+        (customer.id, customer.name) = (record.requester.identity.rawValue, record.requester.name)
         if reader.role.keepsProfiles || reader.role == .reviewer,
-            let profile = try await context.profiles(of: [record.requester.principal]).first
+            let profile = try await context.profiles(of: [record.requester.identity]).first
         {
             let details = profile.details
             customer.id = KnownCustomer.id(of: profile.id)

@@ -83,7 +83,7 @@ final class WebhookService: Sendable {
             name: { $0.name },
             render: { record in
                 var webhook = record.message
-                webhook.problem = state.problem(of: record) ?? ""
+                webhook.error = state.problem(of: record) ?? ""
                 return webhook
             }
         )
@@ -103,7 +103,7 @@ final class WebhookService: Sendable {
         var record = WebhookRecord(
             name: new.name,
             url: new.url,
-            principal: new.principal,
+            user: new.user,
             events: new.events,
             format: new.format ?? .json,
             isPaused: new.paused
@@ -211,7 +211,7 @@ final class WebhookService: Sendable {
         let delivery = try await sender.resend(last)
         var report = WebhookProgress()
         if let delivery { report.latest = [delivery] }
-        if delivery?.problem.isEmpty ?? true { report.settled = [id] }
+        if delivery?.error.isEmpty ?? true { report.settled = [id] }
         try await context.proposeSystem(.advanceWebhook(webhook.name, report))
         return .with { $0.delivery = delivery }
     }
@@ -236,7 +236,7 @@ final class WebhookService: Sendable {
 extension WebhookRecord: PublishedItem {
     var message: Webhook {
         .with {
-            ($0.name, $0.url, $0.principal, $0.events) = (name, url, principal, events)
+            ($0.name, $0.url, $0.user, $0.events) = (name, url, user, events)
             ($0.format, $0.paused, $0.lastSkipped) = (format, isPaused, lastSkipped)
             ($0.headerName, $0.headerUpdatedAtMs) = (headerName, headerUpdatedAt.rawValue)
             $0.setAsideCount = UInt32(progress.setAside.count)

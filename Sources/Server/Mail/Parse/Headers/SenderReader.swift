@@ -18,7 +18,7 @@ struct SenderReader {
 
     /// Reads the sender from a mail's headers. Returns nil if they name none. `charset` is used to
     /// decode display names that declare no charset.
-    init?(_ headers: HeaderBlock, charset: String?, centre: MailCentre) {
+    init?(_ headers: HeaderBlock, charset: String?, centre: MailSetup) {
         func mailboxes(_ names: [String]) -> [MailAddresses.Mailbox] {
             MailAddresses.mailboxes(of: names, in: headers, charset: charset)
         }

@@ -118,8 +118,8 @@ import Testing
         func request(_ number: String) -> CreateRequest {
             .with {
                 ($0.message, $0.fields) = ("mailto:\(number)", [NamedValue("card", number)])
-                $0.copyTo = ["4111-1111-1111-1111.a@example.net"]
-                $0.requester = Requester(principal: .init("visitor:4111-1111-1111-1111"))
+                $0.cc = ["4111-1111-1111-1111.a@example.net"]
+                $0.requester = Requester(identity: .init("visitor:4111-1111-1111-1111"))
             }
         }
         let masked = try CardNumbers.masked(request: request("4111-1111-1111-1111"))

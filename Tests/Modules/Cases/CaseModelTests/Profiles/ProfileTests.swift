@@ -5,9 +5,9 @@ import Testing
 @testable import CaseModel
 
 @Suite(.short) struct ProfileTests {
-    private let home = PrincipalID("mailto:ann@home")
-    private let work = PrincipalID("mailto:ann@work")
-    private let phone = PrincipalID("tel:+4681234567")
+    private let home = UserID("mailto:ann@home")
+    private let work = UserID("mailto:ann@work")
+    private let phone = UserID("tel:+4681234567")
 
     private func run(
         _ actions: ProfileAction...,
@@ -17,7 +17,7 @@ import Testing
             start
             ?? ProfileRecord(id: .zero, details: ProfileDetails(name: "Ann"), identities: [home])
         for action in actions {
-            let command = ProfileCommand(identity: home, by: PrincipalID("eva"), action: action)
+            let command = ProfileCommand(identity: home, by: UserID("eva"), action: action)
             profile = try profile.applying(command, at: Timestamp(rawValue: 9))
         }
         return profile
@@ -31,7 +31,7 @@ import Testing
                 ProfileNote(
                     number: 1,
                     text: "theirs",
-                    by: PrincipalID("bo"),
+                    by: UserID("bo"),
                     at: Timestamp(rawValue: 1)
                 )
             ]
@@ -92,7 +92,7 @@ import Testing
         let leave = ProfileAction.change(ProfileChange(removeIdentities: [home]))
         #expect(throws: noneLeft) { try run(leave) }
         #expect(throws: noneLeft) { try run(merge, leave, .undoMerge(0)) }
-        let many = (1...15).map { PrincipalID("visitor:\($0)") }
+        let many = (1...15).map { UserID("visitor:\($0)") }
         let full = try run(.change(ProfileChange(addIdentities: many + many)))
         #expect(throws: CaseRefusal.tooLong(field: "identities", limit: 16)) {
             try run(merge, on: full)

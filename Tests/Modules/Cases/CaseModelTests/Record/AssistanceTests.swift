@@ -5,13 +5,13 @@ import Testing
 
 /// Tests what a case records about AI agents and articles, and what the reports count of it.
 @Suite(.short) struct AssistanceTests {
-    private static let fuse = ArticleReference(id: "fuse", title: "Change a fuse", version: 3)
+    private static let fuse = ArticleReference(slug: "fuse", title: "Change a fuse", version: 3)
     private static let quote = ArticleUse(
         article: fuse,
         suggested: ["fuse", "internal"],
-        scoring: .pieces
+        scoring: .lexical
     )
-    private let reply = CaseAction.comment(CaseMessage(text: "Change the fuse."))
+    private let reply = CaseAction.reply(CaseMessage(text: "Change the fuse."))
 
     private func step(
         _ record: CaseRecord,
@@ -29,7 +29,7 @@ import Testing
     private func quoted() throws -> CaseRecord {
         let create = Fixture.command(.create(Fixture.newCase()), by: .requester)
         let new = try CaseMachine.step(nil, create, at: Fixture.now, newID: Fixture.id).get()
-        return try step(new.record, reply, by: .ownerAI, Self.quote).record
+        return try step(new.record, reply, by: .assigneeAI, Self.quote).record
     }
 
     private func articles(in event: CaseEvent?) -> ArticleUse? {
@@ -38,10 +38,10 @@ import Testing
 
     @Test func customerReadsOnlyTheTitlesOfPublicArticles() throws {
         var use = Self.quote
-        use.offered = [ArticleReference(id: "internal"), Self.fuse]
-        let event = try step(Fixture.record(.open), reply, by: .owner, use).events.first
+        use.offered = [ArticleReference(slug: "internal"), Self.fuse]
+        let event = try step(Fixture.record(.open), reply, by: .assignee, use).events.first
         #expect(articles(in: event) == use)
-        let shown = ArticleReference(id: "fuse", title: "Change a fuse")
+        let shown = ArticleReference(slug: "fuse", title: "Change a fuse")
         #expect(
             articles(in: event?.redactedForRequester()) == .init(article: shown, offered: [shown])
         )
@@ -51,7 +51,8 @@ import Testing
         let forged = try step(Fixture.record(.open), reply, by: .requester, Self.quote)
         #expect(articles(in: forged.events.first) == nil && forged.record.assistance == nil)
         let escalate = CaseAction.escalate(reason: "", target: .supervisor, summary: "")
-        let byAgent = try step(Fixture.record(.open), escalate, by: .owner, reason: .legal).record
+        let byAgent = try step(Fixture.record(.open), escalate, by: .assignee, reason: .legal)
+            .record
         #expect(byAgent.escalation?.cause == nil && byAgent.assistance == nil)
         let byAI = try step(Fixture.record(.new), escalate, by: .ai, reason: .legal).record
         #expect(byAI.escalation?.cause == .legal && byAI.assistance?.handOver == .legal)
@@ -59,7 +60,7 @@ import Testing
             try step(
                 Fixture.record(.open),
                 reply,
-                by: .owner,
+                by: .assignee,
                 .init(suggested: ["a", "b", "c", "d"])
             )
         }
@@ -78,7 +79,9 @@ import Testing
             sum.add(part)
         }
         #expect(sum.resolvedByAI == 1 && sum.closed == 1)
-        #expect(sum.resolved == 0 && sum.solvedAtOnce == 0 && sum.solution.count == 0)
+        #expect(
+            sum.resolved == 0 && sum.firstContactResolutions == 0 && sum.resolutionTime.count == 0
+        )
         #expect(
             try step(before, .close(notes: ""), by: .requester).record.assistance?.outcome == .ended
         )
@@ -89,7 +92,7 @@ import Testing
             (.rejectSolution(reason: "No."), .requester, .rejected),
             (.close(notes: "Spam."), .supervisor, .takenOver),
             (.release(note: "Removed."), .system, .unavailable),
-            (.escalate(reason: "", target: .supervisor, summary: ""), .ownerAI, .other),
+            (.escalate(reason: "", target: .supervisor, summary: ""), .assigneeAI, .other),
         ]
         for (action, who, reason) in ways {
             let marks = try step(quoted(), action, by: who).record.assistanceMarks
@@ -103,20 +106,20 @@ import Testing
     @Test func aQuestionIsUnansweredUntilAPersonSendsAnArticle() throws {
         var greeting = Self.quote
         greeting.article = nil
-        var record = try step(Fixture.record(.open), reply, by: .owner, greeting).record
+        var record = try step(Fixture.record(.open), reply, by: .assignee, greeting).record
         #expect(record.assistanceMarks == [.init(.unanswered)])
         for use in [Self.quote, greeting] {
-            record = try step(record, reply, by: .owner, use).record
+            record = try step(record, reply, by: .assignee, use).record
         }
         #expect(record.assistanceMarks == [.init(.inserted, "fuse")])
     }
 
     private func acknowledged(offering articles: [ArticleReference]) throws -> CaseStep {
         var new = Fixture.newCase()
-        new.requester.address = "ann@example.com"
+        new.requester.email = "ann@example.com"
         (new.acknowledgement, new.offer) = ("Thank you.", ArticleUse(offered: articles))
         var create = Fixture.command(.create(new), by: .thirdParty)
-        create.mail = MailFacts(domain: "example.com", incarnation: 1)
+        create.mail = MailContext(domain: "example.com", incarnation: 1)
         return try CaseMachine.step(nil, create, at: Fixture.now, newID: Fixture.id).get()
     }
 

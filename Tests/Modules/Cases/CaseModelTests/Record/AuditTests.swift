@@ -20,8 +20,8 @@ import Testing
         let acts: [(CaseAction, Fixture.Who)] = [
             (.create(Fixture.newCase()), .requester),
             (.assignToMe, .agent),
-            (.comment(CaseMessage(text: "Which lamp?")), .agent),
-            (.proposeSolution(note: "fuse", message: "Change the fuse."), .agent),
+            (.reply(CaseMessage(text: "Which lamp?")), .agent),
+            (.resolve(note: "fuse", message: "Change the fuse."), .agent),
             (.rejectSolution(reason: "no"), .requester),
             (.close(notes: "sold"), .agent),
         ]
@@ -69,7 +69,7 @@ import Testing
             ("caseID", { $0.caseID = Fixture.id }),
             ("version", { $0.version += 1 }),
             ("at", { $0.at = $0.at + TimeSpan(milliseconds: 1) }),
-            ("actor", { $0.actor = PrincipalID("mallory") }),
+            ("actor", { $0.actor = UserID("mallory") }),
             ("role", { $0.role = .supervisor }),
             ("action", { $0.action = .resume }),
             ("isByLink", { $0.isByLink = true }),
@@ -131,7 +131,7 @@ import Testing
         // differs from the one stored in the case, which exposes the change.
         var forged = history()
         forged.contents = [:]
-        forged.entries[4].actor = PrincipalID("mallory")
+        forged.entries[4].actor = UserID("mallory")
         forged.entries[5].previous = SHA256Digest(hashing: forged.entries[4].encodedBytes)
         #expect(verify(forged) == .broken(version: 6, error: .wrongHead))
         forged.head = SHA256Digest(hashing: forged.entries[5].encodedBytes)

@@ -85,7 +85,7 @@ import Testing
     }
 
     @Test func missingFieldsHaveTheirDefault() throws {
-        #expect(try Requester(decoding: []) == Requester(principal: PrincipalID("")))
+        #expect(try Requester(decoding: []) == Requester(identity: UserID("")))
     }
 
     @Test func textsAreEqualIfTheirBytesAre() {
@@ -96,13 +96,13 @@ import Testing
     /// Logs and stores contain this encoding. If the test fails, a change has made existing data
     /// unreadable.
     @Test func encodingMatchesTheGoldenBytes() {
-        let park = Fixture.command(.park(reason: "stock", until: nil), by: .owner)
+        let park = Fixture.command(.park(reason: "stock", until: nil), by: .assignee)
         let stamped = StampedShardCommand(
             at: Timestamp(rawValue: 1_000),
             command: .onCase(
                 park,
                 IdempotencyScope(
-                    principal: PrincipalID("olle"),
+                    user: UserID("olle"),
                     method: "/m",
                     key: "k",
                     requestHash: .zero
@@ -115,7 +115,7 @@ import Testing
             "10819880a0cb98011a0962070a0573746f636b",  // The case ID and `park` with its reason.
             // The command's remaining fields, from `salt` to `clusterVersion`.
             "2a1007070707070707070707070707070707308088b2a00262006806",
-            // The idempotency scope: principal, method, key, hash.
+            // The idempotency scope: user, method, key, hash.
             "122f0a046f6c6c6512022f6d1a016b2220",
             String(repeating: "00", count: 32),
         ]

@@ -31,7 +31,8 @@ import Testing
     @Test func eachRoleSeesOnlyItsCases() {
         let open = Fixture.record(.open)
         let seers: [Fixture.Who] = [
-            .requester, .agent, .owner, .supervisor, .ownerSupervisor, .ai, .otherAI, .ownerAI,
+            .requester, .agent, .assignee, .supervisor, .assigneeSupervisor, .ai, .otherAI,
+            .assigneeAI,
             .reviewer, .system, .thirdParty, .correspondent, .awaitedParty, .link, .integration,
         ]
         for who in Fixture.Who.allCases {
@@ -39,16 +40,16 @@ import Testing
         }
         var lent = open
         lent.team = Fixture.billing
-        #expect(CaseMachine.maySee(Fixture.Who.owner.actor, lent), "an agent sees what it owns")
+        #expect(CaseMachine.maySee(Fixture.Who.assignee.actor, lent), "an agent sees what it owns")
         #expect(!CaseMachine.maySee(Fixture.Who.agent.actor, lent))
         #expect(!CaseMachine.maySee(Fixture.Who.requester.actor, Fixture.record(.deleted)))
-        #expect(!CaseMachine.maySee(Fixture.Who.owner.actor, Fixture.record(.deleted)))
+        #expect(!CaseMachine.maySee(Fixture.Who.assignee.actor, Fixture.record(.deleted)))
         #expect(CaseMachine.maySee(Fixture.Who.supervisor.actor, Fixture.record(.deleted)))
     }
 
     @Test func namesAreEqualByTheirBytes() {
         #expect("e\u{301}" == "\u{e9}")
-        #expect(PrincipalID("e\u{301}") != PrincipalID("\u{e9}"))
+        #expect(UserID("e\u{301}") != UserID("\u{e9}"))
         #expect(TeamID("e\u{301}") != TeamID("\u{e9}"))
         #expect(QueueID("e\u{301}") != QueueID("\u{e9}"))
     }

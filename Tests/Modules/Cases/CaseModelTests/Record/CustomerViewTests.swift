@@ -6,10 +6,10 @@ import Testing
 /// Tests where the customer's part of a case begins. `Tests/EndToEnd/Mail/test_markers.py` tests
 /// every route by which they read it.
 @Suite(.short) struct CustomerViewTests {
-    private static let mail = MailFacts(domain: "example.com")
+    private static let mail = MailContext(domain: "example.com")
 
     private func created(_ change: (inout NewCase) -> Void) throws(CaseRefusal) -> CaseStep {
-        var new = Fixture.newCase(asOwner: true)
+        var new = Fixture.newCase(asAssignee: true)
         (new.title, new.firstMessage.text) = ("", "She is rude.")
         change(&new)
         var command = Fixture.command(.create(new), by: .agent)
@@ -30,26 +30,26 @@ import Testing
         let step = try created { $0.sendsMessage = true }
         #expect(step.events.compactMap(\.outgoingMail).map(\.text) == ["She is rude."])
         #expect(step.record.firstResponseAt == Fixture.now && step.record.waitsSince == nil)
-        #expect(throws: CaseRefusal.noWay(action: .comment)) {
+        #expect(throws: CaseRefusal.unreachable(action: .reply)) {
             try created {
                 $0.sendsMessage = true
-                $0.requester = Requester(principal: .unverified("Lou"), name: "Lou")
+                $0.requester = Requester(identity: .unverified("Lou"), name: "Lou")
             }
         }
     }
 
     @Test func newCustomerBeginsWithNothing() throws {
         var record = Fixture.record(.open)
-        (record.entryCount, record.copies) = (9, ["friend@example.com"])
+        (record.entryCount, record.cc) = (9, ["friend@example.com"])
         func updated(_ update: FieldUpdate) throws -> CaseStep {
-            try Fixture.result(record, .update(update), by: .owner).get()
+            try Fixture.result(record, .update(update), by: .assignee).get()
         }
-        let changed = try updated(FieldUpdate(requesterAddress: "ben@example.com")).record
-        #expect(changed.publicAfter == 9 && changed.copies.isEmpty && changed.isTitleInternal)
-        #expect(try updated(FieldUpdate(requesterAddress: "")).record.publicAfter == 9)
+        let changed = try updated(FieldUpdate(requesterEmail: "ben@example.com")).record
+        #expect(changed.publicAfter == 9 && changed.cc.isEmpty && changed.isTitleInternal)
+        #expect(try updated(FieldUpdate(requesterEmail: "")).record.publicAfter == 9)
         #expect(try updated(FieldUpdate(requesterName: "Anna Berg")).record.publicAfter == 0)
         let named = try updated(
-            FieldUpdate(title: "Ben's lamp", requesterAddress: "ben@example.com")
+            FieldUpdate(title: "Ben's lamp", requesterEmail: "ben@example.com")
         )
         #expect(named.record.publicTitle == "Ben's lamp")
         #expect(named.events.contains(.fieldChanged(name: "title", from: "", to: "Ben's lamp")))
@@ -57,8 +57,8 @@ import Testing
 
     @Test func exactCopiesLeaveOutWhoeverArrivedMeanwhile() throws {
         var record = Fixture.record(.open)
-        record.copies = ["ben@example.com", "late@example.com"]
-        var command = Fixture.command(.comment(CaseMessage(text: "Yes.")), by: .owner)
+        record.cc = ["ben@example.com", "late@example.com"]
+        var command = Fixture.command(.reply(CaseMessage(text: "Yes.")), by: .assignee)
         command.mail = Self.mail
         command.copies = CopyChoice(added: ["ben@example.com"], isExact: true)
         let step = try CaseMachine.step(record, command, at: Fixture.now).get()

@@ -8,12 +8,12 @@ import Translations
 @Suite(.short) struct LabelTests {
     @Test func everyActionHasItsLabel() {
         let expected = """
-            create create-as-owner comment automatic-reply note assign accept decline assign-to-me \
-            escalate call-for-help park request-info wait-for-external resume propose-solution \
+            create create-assigned comment automatic-reply note assign accept decline assign-to-me \
+            escalate supervisor-alert park request-info wait-on-third-party resume resolve \
             accept-solution reject-solution reopen close transfer-to-queue transfer-to-agent reassign \
-            release delete update add-tag remove-tag link attach-interaction submit-survey \
+            release delete update add-tag remove-tag link attach-interaction rate \
             close-by-timer archive delivered delivery-failed service-level restore erase withdraw \
-            draft remind no-answer mark-read helped take-back \
+            draft remind no-answer mark-read helped undo-transfer \
             follow-queue mark-sender split review forward
             """
         #expect(ActionName.allCases.map(\.label).joined(separator: " ").hasPrefix(expected))

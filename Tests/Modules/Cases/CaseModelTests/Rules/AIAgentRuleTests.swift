@@ -14,7 +14,7 @@ import Testing
         let draft = CaseAction.draft("Change the fuse.")
         let step = try #require(Fixture.result(record, draft, by: .ai).value)
         #expect(step.events == [.drafted(text: "Change the fuse.")])
-        #expect(step.events.allSatisfy(\.isStaffOnly) && step.events.first?.outgoingMail == nil)
+        #expect(step.events.allSatisfy(\.isInternal) && step.events.first?.outgoingMail == nil)
         let drafted = step.record
         #expect(drafted.draftEntry == drafted.entryCount)
         #expect(drafted.redactedForRequester().draftEntry == 0)
@@ -24,7 +24,7 @@ import Testing
         )
         // Adding a draft causes no version conflict: a command that expects the earlier version is
         // still accepted.
-        var note = Fixture.command(.note("look"), by: .owner)
+        var note = Fixture.command(.note("look"), by: .assignee)
         note.expectedVersion = record.version
         let noted = try #require(
             CaseMachine.step(drafted, note, at: Fixture.now).value
@@ -32,24 +32,26 @@ import Testing
         #expect(noted.draftEntry == drafted.draftEntry)
         let second = try #require(Fixture.result(noted, draft, by: .ai).value).record
         #expect(second.draftEntry == second.entryCount)
-        let word = CaseAction.comment(CaseMessage(text: "hello"))
+        let word = CaseAction.reply(CaseMessage(text: "hello"))
         let asked = try #require(Fixture.result(second, word, by: .requester).value).record
         #expect(asked.draftEntry == second.draftEntry)
-        #expect(Fixture.result(asked, word, by: .owner).value?.record.draftEntry == 0)
-        #expect(Fixture.result(asked, .close(notes: "n"), by: .owner).value?.record.draftEntry == 0)
+        #expect(Fixture.result(asked, word, by: .assignee).value?.record.draftEntry == 0)
         #expect(
-            Fixture.result(record, draft, by: .owner).refusal
+            Fixture.result(asked, .close(notes: "n"), by: .assignee).value?.record.draftEntry == 0
+        )
+        #expect(
+            Fixture.result(record, draft, by: .assignee).refusal
                 == .wrongRole(action: .draft, role: .agent)
         )
     }
 
     @Test func anAIAnswersAndOwnsOnlyWhereTheQueueLetsIt() throws {
-        let word = CaseAction.comment(CaseMessage(text: "Try the fuse."))
-        let own = Fixture.record(.open, owner: .ai)
+        let word = CaseAction.reply(CaseMessage(text: "Try the fuse."))
+        let own = Fixture.record(.open, assignee: .ai)
         let acts: [(CaseRecord?, CaseAction, Fixture.Who)] = [
-            (nil, .create(Fixture.newCase(asOwner: true)), .ai),
+            (nil, .create(Fixture.newCase(asAssignee: true)), .ai),
             (Fixture.record(.new), .assignToMe, .ai), (Fixture.record(.new), word, .ai),
-            (own, word, .ownerAI), (own, .requestInfo(question: "Which lamp?"), .ownerAI),
+            (own, word, .assigneeAI), (own, .requestInfo(question: "Which lamp?"), .assigneeAI),
         ]
         for (record, action, who) in acts {
             var command = Fixture.command(action, by: who)
@@ -58,19 +60,19 @@ import Testing
             }
             #expect(result().refusal == .draftsOnly(Fixture.queue.id), "\(action.name)")
             command.actor.sendsIn = [Fixture.queue.id]
-            #expect(result().value?.record.owner == who.actor.id, "\(action.name)")
+            #expect(result().value?.record.assignee == who.actor.id, "\(action.name)")
         }
         // An AI agent can never reply on a human's case or propose a solution.
         var beside = Fixture.command(word, by: .ai)
         beside.actor.sendsIn = [Fixture.queue.id]
         #expect(
             CaseMachine.decide(Fixture.record(.open), beside, at: Fixture.now).refusal
-                == .notOwner(action: .comment)
+                == .notAssignee(action: .reply)
         )
-        let solve = CaseAction.proposeSolution(note: "fuse", message: "Change the fuse.")
+        let solve = CaseAction.resolve(note: "fuse", message: "Change the fuse.")
         #expect(
-            Fixture.result(own, solve, by: .ownerAI).refusal
-                == .wrongRole(action: .proposeSolution, role: .aiAgent)
+            Fixture.result(own, solve, by: .assigneeAI).refusal
+                == .wrongRole(action: .resolve, role: .aiAgent)
         )
         let handUp = CaseAction.escalate(reason: "r", target: .supervisor, summary: "tried all")
         let handed = Fixture.result(Fixture.record(.new), handUp, by: .ai).value
@@ -89,7 +91,7 @@ import Testing
         actor.sendsIn = actor.queues
         #expect(
             Set(CaseMachine.actions(openTo: actor, on: record))
-                == always.union([.assignToMe, .comment])
+                == always.union([.assignToMe, .reply])
         )
     }
 }

@@ -14,7 +14,7 @@ import Testing
         _ action: CaseAction,
         by actor: Actor,
         after seconds: Int64 = 60,
-        mail: MailFacts? = nil
+        mail: MailContext? = nil
     ) throws {
         now = now + .seconds(seconds)
         var command = Fixture.command(action, by: actor)
@@ -36,24 +36,26 @@ import Testing
     }
 
     private mutating func solve(_ message: String = "Change the fuse.") throws {
-        try act(.proposeSolution(note: "fuse", message: message), by: .owner)
+        try act(.resolve(note: "fuse", message: message), by: .assignee)
     }
 
     private mutating func askAndSolve() throws {
         record = nil
         try act(.create(Fixture.newCase()), by: .requester)
-        try act(.assignToMe, by: .owner)
+        try act(.assignToMe, by: .assignee)
         try solve()
     }
 
-    private func says(_ text: String) -> CaseAction { .comment(CaseMessage(text: text)) }
+    private func says(_ text: String) -> CaseAction { .reply(CaseMessage(text: text)) }
 
     @Test mutating func noReplyNeededRestartsTheReopenWindow() throws {
         try askAndSolve()
         try act(says("Thank you!"), by: .requester, after: 6 * 86_400)
         try solve("")
-        #expect(record?.status == .resolved && record?.dueAt == now + .days(7))
-        #expect(statistics.resolved == 1 && statistics.reopened == 0 && statistics.thanks == 1)
+        #expect(record?.status == .resolved && record?.nextTimerAt == now + .days(7))
+        #expect(
+            statistics.resolved == 1 && statistics.reopened == 0 && statistics.noReplyNeeded == 1
+        )
     }
 
     @Test(arguments: [false, true])
@@ -62,16 +64,16 @@ import Testing
         new.links = [CaseLinkRecord(kind: .followUpOf, other: Fixture.otherID)]
         try act(.create(new), by: .requester)
         if isTaken { try act(.assignToMe, by: .agent) }
-        try act(.proposeSolution(note: "", message: ""), by: .agent)
-        #expect(record?.status == .resolved && record?.dueAt == now + .days(7))
-        #expect(record?.owner == Fixture.Who.agent.actor.id)
+        try act(.resolve(note: "", message: ""), by: .agent)
+        #expect(record?.status == .resolved && record?.nextTimerAt == now + .days(7))
+        #expect(record?.assignee == Fixture.Who.agent.actor.id)
     }
 
     @Test mutating func answeredCaseIsResolvedWithoutAnyText() throws {
         try act(.create(Fixture.newCase()), by: .requester)
-        try act(says("Change the fuse."), by: .owner)
-        let bare = CaseAction.proposeSolution(note: "", message: "")
-        let step = try Fixture.result(record, bare, by: .owner, at: now).get()
+        try act(says("Change the fuse."), by: .assignee)
+        let bare = CaseAction.resolve(note: "", message: "")
+        let step = try Fixture.result(record, bare, by: .assignee, at: now).get()
         #expect(step.record.status == .resolved && step.events.count == 2)
     }
 
@@ -79,7 +81,9 @@ import Testing
         try act(.create(Fixture.newCase()), by: .requester)
         try solve("")
         #expect(record?.status == .resolved && record?.firstResponseAt == nil)
-        #expect(statistics.thanks == 1 && statistics.created == 0 && statistics.resolved == 0)
+        #expect(
+            statistics.noReplyNeeded == 1 && statistics.created == 0 && statistics.resolved == 0
+        )
         // The customer did want an answer after all.
         try act(says("Hello?"), by: .requester)
         try solve()
@@ -89,57 +93,59 @@ import Testing
     @Test mutating func answeredMessageCountsAsNoThankYou() throws {
         try askAndSolve()
         try act(says("And the other lamp?"), by: .requester)
-        try act(says("The same fuse."), by: .owner)
+        try act(says("The same fuse."), by: .assignee)
         #expect(record?.reopenCount == 1)
         try solve("")
-        #expect(record?.status == .resolved && record?.dueAt == now + .days(7))
-        #expect(statistics.resolved == 1 && statistics.reopened == 1 && statistics.thanks == 0)
+        #expect(record?.status == .resolved && record?.nextTimerAt == now + .days(7))
+        #expect(
+            statistics.resolved == 1 && statistics.reopened == 1 && statistics.noReplyNeeded == 0
+        )
     }
 
     @Test mutating func resolvingSilentlyAfterAReplyOrACallIsAResolution() throws {
         try askAndSolve()
         try act(.rejectSolution(reason: ""), by: .requester)
         try solve(" ")
-        #expect(record?.status == .resolved && record?.dueAt == now + .days(7))
+        #expect(record?.status == .resolved && record?.nextTimerAt == now + .days(7))
         record = nil
-        var call = Fixture.newCase(asOwner: true)
-        call.channel = .call
-        try act(.create(call), by: .owner)
+        var call = Fixture.newCase(asAssignee: true)
+        call.channel = .phone
+        try act(.create(call), by: .assignee)
         try solve("")
-        #expect(statistics.resolved == 2 && statistics.thanks == 0)
+        #expect(statistics.resolved == 2 && statistics.noReplyNeeded == 0)
     }
 
     /// The auto-close timer restarts only when a message to the customer has been delivered.
     @Test mutating func autoCloseTimerRestartsOnDelivery() throws {
-        let mail = MailFacts(domain: "example.com", incarnation: 1)
+        let mail = MailContext(domain: "example.com", incarnation: 1)
         func arrived(_ entry: UInt64, isAwaited: Bool = true) -> CaseAction {
             .delivered(Fixture.report(entry: entry, isAwaited: isAwaited))
         }
         try act(.create(Fixture.newCase()), by: .requester)
-        try act(.assignToMe, by: .owner)
+        try act(.assignToMe, by: .assignee)
         try act(
-            .proposeSolution(note: "fuse", message: "Change it."),
-            by: Fixture.Who.owner.actor,
+            .resolve(note: "fuse", message: "Change it."),
+            by: Fixture.Who.assignee.actor,
             mail: mail
         )
-        #expect(record?.dueAt == nil)
+        #expect(record?.nextTimerAt == nil)
         let solution = try #require(record?.entryCount) - 2
         try act(arrived(solution), by: .system, after: 7_200)
         let closes = now + .days(7)
-        #expect(record?.dueAt == closes)
+        #expect(record?.nextTimerAt == closes)
         for (action, who) in [
-            (CaseAction.note("He is nice."), Fixture.Who.owner), (.addTag("fuse"), .agent),
+            (CaseAction.note("He is nice."), Fixture.Who.assignee), (.addTag("fuse"), .agent),
             (.update(FieldUpdate(title: "Lamp")), .requester),
             (.automaticReply(CaseMessage(text: "On holiday.")), .thirdParty),
             (arrived(1, isAwaited: false), .system),
         ] {
             try act(action, by: who, after: 3_600)
-            #expect(record?.dueAt == closes, "\(action)")
+            #expect(record?.nextTimerAt == closes, "\(action)")
         }
-        try act(says("And mind the step."), by: Fixture.Who.owner.actor, mail: mail)
-        #expect(record?.dueAt == nil)
+        try act(says("And mind the step."), by: Fixture.Who.assignee.actor, mail: mail)
+        #expect(record?.nextTimerAt == nil)
         try act(arrived(try #require(record?.entryCount)), by: .system, after: 60)
-        #expect(record?.dueAt == now + .days(7))
+        #expect(record?.nextTimerAt == now + .days(7))
     }
 
     /// Compares the statistics of five cases with values counted by hand. Three of the five are
@@ -150,10 +156,10 @@ import Testing
         try act(.closeByTimer(asOf: now + .days(7)), by: .system, after: 7 * 86_400)
         // Case 2: the agent closes the case during a phone call.
         record = nil
-        var call = Fixture.newCase(asOwner: true)
-        call.channel = .call
-        try act(.create(call), by: .owner)
-        try act(.close(notes: "told her which fuse"), by: .owner)
+        var call = Fixture.newCase(asAssignee: true)
+        call.channel = .phone
+        try act(.create(call), by: .assignee)
+        try act(.close(notes: "told her which fuse"), by: .assignee)
         // Case 3: the agent proposes a solution, and the customer says thanks.
         try askAndSolve()
         try act(says("Thank you!"), by: .requester)
@@ -167,7 +173,7 @@ import Testing
         try act(says("Have you tried to switch it on?"), by: machine, after: 1)
         try act(.transferToQueue(Fixture.otherQueue, reason: "an invoice"), by: .supervisor)
         try act(.assignToMe, by: .otherTeam)
-        try act(.proposeSolution(note: "paid", message: "It is paid."), by: .otherTeam)
+        try act(.resolve(note: "paid", message: "It is paid."), by: .otherTeam)
         try act(.acceptSolution(), by: .requester)
         // Case 5: the first solution does not help.
         try askAndSolve()
@@ -176,14 +182,15 @@ import Testing
         try act(.acceptSolution(), by: .requester)
 
         #expect(statistics.created == 5 && statistics.closed == 5)
-        #expect(statistics.solvedAtOnce == 3)
+        #expect(statistics.firstContactResolutions == 3)
         #expect(
-            statistics.resolved == 5 && statistics.reopened == 1 && statistics.thanks == 1
+            statistics.resolved == 5 && statistics.reopened == 1 && statistics.noReplyNeeded == 1
         )
         // Only written replies by people count as first replies, so the phone call and the AI
         // agent's reply are excluded.
         #expect(
-            statistics.firstAnswer.count == 4 && statistics.firstAnswer.percentile(1) != .seconds(1)
+            statistics.firstResponseTime.count == 4
+                && statistics.firstResponseTime.percentile(1) != .seconds(1)
         )
         #expect(statistics.backlog == Backlog())
     }

@@ -6,7 +6,7 @@ import Testing
 /// Tests the timer that keeps a case from staying with the built-in AI agent.
 @Suite(.short) struct AssistantTurnTests {
     private static let limit = TimeSpan.seconds(3)
-    private static let article = ArticleReference(id: "fuse", title: "Change a fuse", version: 1)
+    private static let article = ArticleReference(slug: "fuse", title: "Change a fuse", version: 1)
 
     private var now = Fixture.now
     private var record: CaseRecord
@@ -23,7 +23,7 @@ import Testing
 
     init() throws {
         var new = Fixture.newCase()
-        new.requester = Requester(principal: PrincipalID("visitor:1"), address: "ann@example.com")
+        new.requester = Requester(identity: UserID("visitor:1"), email: "ann@example.com")
         (new.channel, new.chatWidget, new.assistantLimit) = (.chat, "shop", Self.limit)
         record = try Fixture.result(nil, .create(new), by: .thirdParty).get().record
     }
@@ -35,7 +35,7 @@ import Testing
     ) -> Result<CaseStep, CaseRefusal> {
         var command = Fixture.command(action, by: actor)
         command.target = record.id
-        command.mail = MailFacts(domain: "example.com", incarnation: 1)
+        command.mail = MailContext(domain: "example.com", incarnation: 1)
         change(&command)
         return CaseMachine.step(record, command, at: now)
     }
@@ -50,28 +50,28 @@ import Testing
     }
 
     private mutating func answer(_ use: ArticleUse? = ArticleUse(offered: [article])) throws {
-        try act(.comment(CaseMessage(text: "Change the fuse.")), by: assistant) {
+        try act(.reply(CaseMessage(text: "Change the fuse.")), by: assistant) {
             $0.articles = use
         }
     }
 
     private mutating func ask() throws {
         now = now + .seconds(1)
-        var visitor = Actor(id: record.requester.principal, role: .requester)
+        var visitor = Actor(id: record.requester.identity, role: .requester)
         (visitor.onlyCase, visitor.isVisitor) = (record.id, true)
-        try act(.comment(CaseMessage(text: "Which fuse?")), by: visitor)
+        try act(.reply(CaseMessage(text: "Which fuse?")), by: visitor)
     }
 
     @Test mutating func aChatOnWhichALateAIAgentSaidNothingIsNew() throws {
-        #expect(record.status == .open && record.owner == .assistant && record.awaitsAssistant)
+        #expect(record.status == .open && record.assignee == .assistant && record.awaitsAssistant)
         // More lines do not postpone the deadline.
         try ask()
         #expect(dueAt == Fixture.now + Self.limit)
         let system = Fixture.Who.system.actor
-        #expect(result(.noAnswer, by: system).refusal == .notDue(dueAt: Fixture.now + Self.limit))
+        #expect(result(.noReply, by: system).refusal == .notDue(dueAt: Fixture.now + Self.limit))
         now = Fixture.now + Self.limit
-        try act(.noAnswer, by: system)
-        #expect(record.status == .new && record.owner == nil && record.ringsUntil != nil)
+        try act(.noReply, by: system)
+        #expect(record.status == .new && record.assignee == nil && record.ringsUntil != nil)
         #expect(dueAt == nil && !record.isUnanswered && record.waitsSince == Fixture.now)
     }
 
@@ -80,15 +80,15 @@ import Testing
         try ask()
         #expect(dueAt == now + Self.limit && record.awaitsAssistant && !record.hasAIAnswer)
         now = now + Self.limit
-        try act(.noAnswer, by: Fixture.Who.system.actor)
-        #expect(record.status == .escalated && record.escalation?.cause == .late)
+        try act(.noReply, by: Fixture.Who.system.actor)
+        #expect(record.status == .escalated && record.escalation?.cause == .timeout)
         #expect(record.escalation?.target == .queue(record.queue) && record.ringsUntil != nil)
     }
 
     @Test mutating func aSecondAnswerToOneVersionIsRefused() throws {
         let version = record.version
         try answer()
-        let again = result(.comment(CaseMessage(text: "Change the fuse.")), by: assistant) {
+        let again = result(.reply(CaseMessage(text: "Change the fuse.")), by: assistant) {
             $0.expectedVersion = version
         }
         #expect(again.refusal == .staleVersion(current: record.version))
@@ -100,8 +100,8 @@ import Testing
         #expect(record.waitsSince == Fixture.now && record.workedOnSince == Fixture.now)
         now = now + .seconds(120)
         #expect(dueAt == now)
-        try act(.noAnswer, by: Fixture.Who.system.actor)
-        #expect(record.status == .escalated && record.escalation?.cause == .silence)
+        try act(.noReply, by: Fixture.Who.system.actor)
+        #expect(record.status == .escalated && record.escalation?.cause == .noReply)
         #expect(record.queuedAt == Fixture.now && !record.isUnanswered)
     }
 
@@ -109,7 +109,7 @@ import Testing
         try answer()
         try act(.update(FieldUpdate(priority: .urgent)), by: Fixture.Who.supervisor.actor)
         #expect(dueAt == now)
-        try act(.noAnswer, by: Fixture.Who.system.actor)
+        try act(.noReply, by: Fixture.Who.system.actor)
         #expect(record.escalation?.cause == .urgent)
     }
 
@@ -122,7 +122,7 @@ import Testing
     @Test mutating func anUnseenAnswerIsNotEmailed() throws {
         try answer()
         now = try #require(record.chat?.emailAt)
-        let mail = record.mailFacts(for: .emailReplies, incarnation: 1)
+        let mail = record.mailContext(for: .emailReplies, incarnation: 1)
         try act(.emailReplies, by: Fixture.Who.system.actor) { $0.mail = mail }
         #expect(events.allSatisfy { $0.outgoingMail == nil } && dueAt != nil)
     }

@@ -32,8 +32,8 @@ import Testing
     /// Method: for each status and actor, send the same actions one by one, and compare.
     @Test func aCompoundCommandEqualsItsSingleActionsInOneVersion() throws {
         let firsts: [CaseAction] = [
-            .update(FieldUpdate(title: "Lamp")), .comment(CaseMessage(text: "On its way.")),
-            .proposeSolution(note: "", message: "Fixed."),
+            .update(FieldUpdate(title: "Lamp")), .reply(CaseMessage(text: "On its way.")),
+            .resolve(note: "", message: "Fixed."),
         ]
         var (accepted, refused) = (0, 0)
         for status in CaseStatus.allCases {
@@ -104,13 +104,15 @@ import Testing
             for who in [Fixture.Who.supervisor, .integration] {
                 let record = try update(CaseChanges(assignee: away), on: status, by: who).get()
                     .record
-                #expect(record.owner == away.id && record.reopenCount == 0)
+                #expect(record.assignee == away.id && record.reopenCount == 0)
                 #expect(record.status == (status == .resolved ? .resolved : .assigned))
             }
         }
         let clear = CaseChanges(unassigns: true)
         let cleared = try update(clear, on: .open, by: .integration).get().record
-        #expect(cleared.status == .new && cleared.owner == nil && cleared.queue == Fixture.queue.id)
+        #expect(
+            cleared.status == .new && cleared.assignee == nil && cleared.queue == Fixture.queue.id
+        )
         #expect(update(clear, on: .escalated, by: .integration).refusal == .unchanged)
         #expect(
             update(clear, on: .resolved, by: .integration).refusal
@@ -118,37 +120,37 @@ import Testing
         )
         // An update names the queue that the case is to be in, and a macro hands the case to a queue.
         var same = CaseChanges(queue: Fixture.queue)
-        #expect(update(same, on: .open, by: .owner).refusal == .unchanged)
+        #expect(update(same, on: .open, by: .assignee).refusal == .unchanged)
         same.isMacro = true
-        #expect(update(same, on: .open, by: .owner).value?.record.status == .new)
+        #expect(update(same, on: .open, by: .assignee).value?.record.status == .new)
     }
 
     @Test func assignOnAnAssignedCaseIsRecordedByTheCallersRole() {
         let (open, assign) = (Fixture.record(.open), CaseAction.assign(Fixture.freeAgent))
         #expect(run(assign, nil, on: open, by: .supervisor).value?.audit.action == .reassign)
-        #expect(run(assign, nil, on: open, by: .owner).value?.audit.action == .transferToAgent)
+        #expect(run(assign, nil, on: open, by: .assignee).value?.audit.action == .transferToAgent)
         #expect(
-            run(assign, nil, on: open, by: .agent).refusal == .notOwner(action: .transferToAgent)
+            run(assign, nil, on: open, by: .agent).refusal == .notAssignee(action: .transferToAgent)
         )
         #expect(
             run(assign, nil, on: open, by: .system).refusal
                 == .wrongStatus(action: .assign, status: .open)
         )
-        #expect(CaseMachine.actions(openTo: Fixture.Who.owner.actor, on: open).contains(.assign))
+        #expect(CaseMachine.actions(openTo: Fixture.Who.assignee.actor, on: open).contains(.assign))
     }
 
     @Test func anActionThatChangesNothingSucceedsInAnyStatusAndAtAnyVersion() {
-        let owner = AgentFacts(
-            id: Fixture.Who.owner.actor.id,
+        let assignee = AgentInfo(
+            id: Fixture.Who.assignee.actor.id,
             role: .agent,
             teams: [Fixture.support]
         )
         let link = CaseLinkRecord(kind: .relatedTo, other: Fixture.otherID)
         let actions: [CaseAction] = [
             .update(FieldUpdate(title: "Broken lamp", priority: .normal)), .addTag("lamp"),
-            .removeTag("sofa"), .link(link), .assign(owner), .reassign(owner, reason: ""),
-            .transferToAgent(owner, reason: ""), .helped,
-            .markSender(Sender(address: "ben@example.net", kind: .other)),
+            .removeTag("sofa"), .link(link), .assign(assignee), .reassign(assignee, reason: ""),
+            .transferToAgent(assignee, reason: ""), .dismissAlert,
+            .markSender(Sender(email: "ben@example.net", kind: .other)),
         ]
         for status in [CaseStatus.assigned, .open, .pending, .resolved, .closed, .archived] {
             var record = Fixture.record(status)
@@ -163,9 +165,13 @@ import Testing
                 #expect(run(action, nil, on: record, by: .reviewer).refusal != .unchanged)
             }
         }
-        let resolve = CaseAction.proposeSolution(note: "", message: "")
-        #expect(run(resolve, nil, on: Fixture.record(.resolved), by: .owner).refusal == .unchanged)
-        #expect(run(.assignToMe, nil, on: Fixture.record(.open), by: .owner).refusal == .unchanged)
+        let resolve = CaseAction.resolve(note: "", message: "")
+        #expect(
+            run(resolve, nil, on: Fixture.record(.resolved), by: .assignee).refusal == .unchanged
+        )
+        #expect(
+            run(.assignToMe, nil, on: Fixture.record(.open), by: .assignee).refusal == .unchanged
+        )
     }
 
     @Test func aCustomerCannotGuessStaffsValues() {
@@ -185,7 +191,7 @@ import Testing
             Fixture.record(.open), CaseChanges(addTags: ["lamp", "vip", "new"])
         )
         func tag(expecting version: UInt64) -> Outcome {
-            run(.update(FieldUpdate()), changes, on: record, by: .owner) {
+            run(.update(FieldUpdate()), changes, on: record, by: .assignee) {
                 $0.expectedVersion = version
             }
         }
@@ -195,12 +201,12 @@ import Testing
 
     @Test func onlyAMessageMakesASeenVersionStale() throws {
         func resolve(_ record: CaseRecord) -> Outcome {
-            let action = CaseAction.proposeSolution(note: "", message: "Fixed.")
-            return run(action, nil, on: record, by: .owner) { $0.seenVersion = 5 }
+            let action = CaseAction.resolve(note: "", message: "Fixed.")
+            return run(action, nil, on: record, by: .assignee) { $0.seenVersion = 5 }
         }
         let noted = try run(.note("Hm."), nil, on: Fixture.record(.open), by: .agent).get().record
         #expect(resolve(noted).value != nil)
-        let line = CaseAction.comment(CaseMessage(text: "One more thing."))
+        let line = CaseAction.reply(CaseMessage(text: "One more thing."))
         let answered = try run(line, nil, on: noted, by: .requester).get().record
         #expect(resolve(answered).refusal == .staleVersion(current: 7))
     }
@@ -208,8 +214,8 @@ import Testing
     @Test func aMacrosReplyCountsInTheQueueThatItLeaves() throws {
         let before = Fixture.record(.open)
         let changes = CaseChanges(queue: Fixture.otherQueue, isMacro: true)
-        let reply = CaseAction.comment(CaseMessage(text: "Billing will answer."))
-        let step = try run(reply, changes, on: before, by: .owner).get()
+        let reply = CaseAction.reply(CaseMessage(text: "Billing will answer."))
+        let step = try run(reply, changes, on: before, by: .assignee).get()
         let counted = step.statistics(after: before).filter { $0.value.replies > 0 }
         #expect(counted.keys.map(\.queue) == [Fixture.queue.id])
     }

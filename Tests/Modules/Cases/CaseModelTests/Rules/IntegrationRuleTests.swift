@@ -9,7 +9,7 @@ import Testing
     private var customersWords: CaseAction {
         var message = CaseMessage(text: "Still dark.")
         message.isFromCustomer = true
-        return .comment(message)
+        return .reply(message)
     }
 
     private func mailed(
@@ -20,14 +20,14 @@ import Testing
         -> Result<CaseStep, CaseRefusal>
     {
         var command = Fixture.command(action, by: actor)
-        command.mail = MailFacts(domain: "example.com")
+        command.mail = MailContext(domain: "example.com")
         return CaseMachine.step(record, command, at: Fixture.now)
     }
 
     @Test(arguments: CaseStatus.allCases)
     func theCustomersWordsActAsTheirOwnReply(status: CaseStatus) {
         let record = Fixture.record(status)
-        let plain = CaseAction.comment(CaseMessage(text: "Still dark."))
+        let plain = CaseAction.reply(CaseMessage(text: "Still dark."))
         let own = mailed(plain, by: Fixture.Who.requester.actor, on: record)
         let relayed = mailed(customersWords, by: crm, on: record)
         #expect(relayed.refusal == own.refusal)
@@ -60,15 +60,15 @@ import Testing
     @Test func itsOwnReplyIsEmailedAndIsNoAnswer() throws {
         var waiting = Fixture.record(.new)
         waiting.waitsSince = Fixture.now + .days(-1)
-        let step = try mailed(.comment(CaseMessage(text: "Sent.")), by: crm, on: waiting).get()
+        let step = try mailed(.reply(CaseMessage(text: "Sent.")), by: crm, on: waiting).get()
         #expect(step.events.first?.outgoingMail?.mail.sentTo == "anna@example.com")
-        #expect(step.record.status == .new && step.record.owner == nil)
+        #expect(step.record.status == .new && step.record.assignee == nil)
         #expect(step.record.firstResponseAt == nil && step.record.waitsSince == waiting.waitsSince)
     }
 
     @Test func agentsCanAnswerANumberThatWritesThroughAnIntegration() throws {
         var new = Fixture.newCase()
-        new.requester = Requester(principal: PrincipalID("tel:+4681234567"), phone: "+4681234567")
+        new.requester = Requester(identity: UserID("tel:+4681234567"), phone: "+4681234567")
         let relayed = try Fixture.result(nil, .create(new), by: .integration).get()
         #expect(relayed.record.reachesCustomer && relayed.record.publicAfter == 0)
         #expect(relayed.audit.role == .intake && relayed.audit.via == crm.id)
@@ -83,7 +83,7 @@ import Testing
         update.externalID = "order-7"
         let step = try Fixture.result(ended, .update(update), by: .integration).get()
         #expect(step.record.externalID == "order-7" && step.record.status == status)
-        #expect(step.events.allSatisfy { $0.isStaffOnly })
+        #expect(step.events.allSatisfy { $0.isInternal })
         #expect(step.record.redactedForRequester().externalID.isEmpty)
         let erased = try Fixture.result(step.record, .erase(reason: ""), by: .supervisor).get()
         #expect(erased.record.externalID.isEmpty)

@@ -5,7 +5,7 @@ import Testing
 
 /// Tests how replies leave in a widget's chat: seen there, or else as one email.
 @Suite(.short) struct LiveChatTests {
-    private static let visitor = PrincipalID("visitor:1")
+    private static let visitor = UserID("visitor:1")
     private static let delay = TimeSpan.seconds(120)
 
     private var now = Fixture.now
@@ -22,7 +22,7 @@ import Testing
 
     private mutating func begin(address: String = "ann@example.com") throws {
         var new = Fixture.newCase()
-        new.requester = Requester(principal: Self.visitor, address: address)
+        new.requester = Requester(identity: Self.visitor, email: address)
         (new.channel, new.chatWidget) = (.chat, "shop")
         record = try Fixture.result(nil, .create(new), by: .thirdParty).get().record
     }
@@ -34,14 +34,14 @@ import Testing
     ) -> Result<CaseStep, CaseRefusal> {
         var command = Fixture.command(action, by: actor)
         (command.target, command.setsPending) = (record.id, true)
-        command.mail = MailFacts(domain: "example.com", incarnation: 1)
+        command.mail = MailContext(domain: "example.com", incarnation: 1)
         change(&command)
         return CaseMachine.step(record, command, at: now)
     }
 
     private mutating func act(
         _ action: CaseAction,
-        by actor: Actor = Fixture.Who.owner.actor,
+        by actor: Actor = Fixture.Who.assignee.actor,
         _ change: (inout CaseCommand) -> Void = { _ in }
     ) throws {
         now = now + .seconds(10)
@@ -53,7 +53,7 @@ import Testing
     @discardableResult
     private mutating func reply(_ change: (inout CaseCommand) -> Void = { _ in }) throws -> UInt64 {
         let number = record.entryCount + 1
-        try act(.comment(CaseMessage(text: "Try the fuse.")), by: Fixture.Who.owner.actor, change)
+        try act(.reply(CaseMessage(text: "Try the fuse.")), by: Fixture.Who.assignee.actor, change)
         return number
     }
 
@@ -64,7 +64,7 @@ import Testing
 
     private mutating func fire() throws {
         now = try #require(emailAt)
-        let mail = record.mailFacts(for: .emailReplies, incarnation: 1)
+        let mail = record.mailContext(for: .emailReplies, incarnation: 1)
         try act(.emailReplies, by: Fixture.Who.system.actor) { $0.mail = mail }
     }
 
@@ -98,19 +98,19 @@ import Testing
         #expect(record.chat?.state(ofReply: later) == .sent, "nobody sees a reply in advance")
     }
 
-    @Test(arguments: [ReplyState.seen, .emailed, .noAddress])
+    @Test(arguments: [ReplyState.seen, .emailed, .noEmail])
     mutating func reopenWindowStartsWhenTheSolutionArrives(state: ReplyState) throws {
-        try begin(address: state == .noAddress ? "" : "ann@example.com")
-        try act(.proposeSolution(note: "", message: "Change the fuse."))
-        #expect(record.status == .resolved && record.dueAt == nil)
+        try begin(address: state == .noEmail ? "" : "ann@example.com")
+        try act(.resolve(note: "", message: "Change the fuse."))
+        #expect(record.status == .resolved && record.nextTimerAt == nil)
         if state == .seen { try see(.max) } else { try fire() }
         if state == .emailed {
-            #expect(record.dueAt == nil)
+            #expect(record.nextTimerAt == nil)
             let report = Fixture.report(entry: record.entryCount)
             try act(.delivered(report), by: Fixture.Who.system.actor)
         }
         #expect(record.chat?.state(ofReply: 2) == state)
-        #expect(record.dueAt == now + .days(7))
+        #expect(record.nextTimerAt == now + .days(7))
     }
 
     @Test mutating func addressThatComesLaterGetsTheMissedReplies() throws {
@@ -118,8 +118,8 @@ import Testing
         let number = try reply()
         try fire()
         #expect(events.first == .repliesUnseen(after: 0, mail: nil))
-        try act(.update(FieldUpdate(requesterAddress: "ann@example.com")), by: visitor)
-        #expect(record.requester.principal.rawValue == "mailto:ann@example.com")
+        try act(.update(FieldUpdate(requesterEmail: "ann@example.com")), by: visitor)
+        #expect(record.requester.identity.rawValue == "mailto:ann@example.com")
         #expect(record.isUnverified && record.isLiveChat && record.status == .pending)
         try fire()
         #expect(record.chat?.state(ofReply: number) == .emailed)
@@ -127,10 +127,10 @@ import Testing
 
     @Test mutating func visitorCanGiveOnlyANameAndAnAddress() throws {
         try begin(address: "")
-        for update in [FieldUpdate(title: "Mine"), FieldUpdate(requesterAddress: "ann")] {
+        for update in [FieldUpdate(title: "Mine"), FieldUpdate(requesterEmail: "ann")] {
             #expect(result(.update(update), by: visitor).value == nil)
         }
-        let update = CaseAction.update(FieldUpdate(requesterAddress: "eve@example.com"))
+        let update = CaseAction.update(FieldUpdate(requesterEmail: "eve@example.com"))
         #expect(result(update, by: visitor).value != nil)
         record.isUnverified = false
         #expect(result(update, by: visitor).value == nil, "the site has vouched for the address")
@@ -139,9 +139,9 @@ import Testing
     @Test(arguments: ["", "ann@example.com"])
     mutating func linkToATypedAddressNeverOpensTheCaseOfAnother(corrected: String) throws {
         try begin(address: "eve@example.com")
-        var link = Actor(id: PrincipalID("mailto:eve@example.com"), role: .requester)
+        var link = Actor(id: UserID("mailto:eve@example.com"), role: .requester)
         link.onlyCase = record.id
-        let update = CaseAction.update(FieldUpdate(requesterAddress: corrected))
+        let update = CaseAction.update(FieldUpdate(requesterEmail: corrected))
         #expect([visitor, link].allSatisfy { result(update, by: $0).value == nil })
         #expect(CaseMachine.maySee(link, record))
         try act(update)
@@ -152,9 +152,9 @@ import Testing
         try begin()
         try reply()
         let read = record.version
-        try act(.comment(CaseMessage(text: "And the hall?")), by: visitor)
-        let solution = CaseAction.proposeSolution(note: "", message: "Done.")
-        let stale = result(solution, by: Fixture.Who.owner.actor) { $0.expectedVersion = read }
+        try act(.reply(CaseMessage(text: "And the hall?")), by: visitor)
+        let solution = CaseAction.resolve(note: "", message: "Done.")
+        let stale = result(solution, by: Fixture.Who.assignee.actor) { $0.expectedVersion = read }
         #expect(stale.refusal == .staleVersion(current: record.version))
         try reply { $0.expectedVersion = read }
     }
@@ -162,23 +162,23 @@ import Testing
     @Test mutating func caseIsPendingOnlyIfTheVisitorLeftAfterAReply() throws {
         try begin()
         try reply()
-        try act(.comment(CaseMessage(text: "And the hall?")), by: visitor)
+        try act(.reply(CaseMessage(text: "And the hall?")), by: visitor)
         try fire()
         #expect(record.status == .open, "the visitor wrote last")
         try reply { $0.setsPending = false }
         try fire()
         #expect(record.status == .open, "the reply asked for that")
-        try reply { $0.chat = ChatFacts(hasLeft: true) }
+        try reply { $0.chat = ChatContext(hasLeft: true) }
         #expect(record.status == .pending && emailAt == now + Self.delay)
     }
 
     @Test mutating func messageFromTheAddressEndsTheChat() throws {
         try begin()
         try reply()
-        var ann = Actor(id: PrincipalID("mailto:ann@example.com"), role: .requester)
+        var ann = Actor(id: UserID("mailto:ann@example.com"), role: .requester)
         #expect(!CaseMachine.maySee(ann, record), "having signed in does not make the case hers")
         ann.answersOurEmail = true
-        try act(.comment(CaseMessage(text: "My account is 1234.")), by: ann)
+        try act(.reply(CaseMessage(text: "My account is 1234.")), by: ann)
         ann.answersOurEmail = false
         #expect(CaseMachine.maySee(ann, record) && !events.contains(where: \.isUnverified))
         #expect(!record.isLiveChat && !CaseMachine.maySee(visitor, record))
@@ -189,15 +189,15 @@ import Testing
 
     @Test mutating func aSplitOffLineStaysUnverifiedAfterTheVerification() throws {
         try begin()
-        try act(.comment(CaseMessage(text: "Move my parcel.")), by: visitor)
+        try act(.reply(CaseMessage(text: "Move my parcel.")), by: visitor)
         guard case .commentAdded(let line, _)? = events.first else {
             Issue.record("no line"); return
         }
-        var link = Actor(id: record.requester.principal, role: .requester)
+        var link = Actor(id: record.requester.identity, role: .requester)
         link.onlyCase = record.id
-        try act(.comment(CaseMessage(text: "That was not me.")), by: link)
+        try act(.reply(CaseMessage(text: "That was not me.")), by: link)
         #expect(line.isUnverified && !record.isUnverified)
-        let split = Fixture.command(.assignToMe, by: Fixture.Who.owner.actor)
+        let split = Fixture.command(.assignToMe, by: Fixture.Who.assignee.actor)
             .creation(from: line, of: record, in: Fixture.queue)
         let made = try Fixture.result(nil, split.action, by: .thirdParty).get().record
         #expect(made.isUnverified && made.requester == record.requester)
@@ -206,24 +206,24 @@ import Testing
     @Test mutating func newCustomerGetsNoneOfTheOldReplies() throws {
         try begin()
         try reply()
-        try act(.update(FieldUpdate(requesterAddress: "ben@example.com")))
+        try act(.update(FieldUpdate(requesterEmail: "ben@example.com")))
         #expect(!record.isLiveChat && emailAt == nil)
     }
 
     @Test mutating func signingInVerifiesTheChatOnceAndOnlyUnderItsAddress() throws {
         func signIn(_ address: String) -> CaseAction {
-            .signIn(subject: "17", name: "Ann Lind", address: address)
+            .signIn(subject: "17", name: "Ann Lind", email: address)
         }
         try begin()
         try reply()
         let guest = visitor
         #expect(result(signIn("ben@example.com"), by: guest).value == nil)
-        #expect(result(signIn("ann@example.com"), by: Fixture.Who.owner.actor).value == nil)
+        #expect(result(signIn("ann@example.com"), by: Fixture.Who.assignee.actor).value == nil)
         try act(signIn("ann@example.com"), by: guest)
         #expect(record.isLiveChat && !record.isUnverified && record.publicAfter == 0)
         #expect(!CaseMachine.maySee(guest, record) && emailAt != nil)
         var ann = guest
-        ann.aliases = [record.requester.principal]
+        ann.aliases = [record.requester.identity]
         #expect(result(signIn("ann@example.com"), by: ann).value == nil)
         try act(.endChat, by: ann)
         #expect(!CaseMachine.maySee(ann, record) && record.status == .open && emailAt != nil)

@@ -10,13 +10,13 @@ import Testing
         naming people: [Actor],
         on record: CaseRecord = Fixture.record(.open)
     ) -> Result<CaseStep, CaseRefusal> {
-        var command = Fixture.command(.note("look"), by: .owner)
+        var command = Fixture.command(.note("look"), by: .assignee)
         command.named = people
         return CaseMachine.step(record, command, at: Fixture.now)
     }
 
     private func colleagues(_ numbers: Range<Int>) -> [Actor] {
-        numbers.map { Actor(id: PrincipalID("p\($0)"), role: .supervisor) }
+        numbers.map { Actor(id: UserID("p\($0)"), role: .supervisor) }
     }
 
     @Test(arguments: [

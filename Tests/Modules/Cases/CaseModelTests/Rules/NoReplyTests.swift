@@ -6,7 +6,7 @@ import Testing
 /// Tests questions that get no reply. The queue is open from 08:00 to 17:00, Monday to Friday,
 /// except for one Tuesday holiday.
 @Suite(.short) struct NoReplyTests {
-    private static let mail = MailFacts(domain: "example.com", incarnation: 1)
+    private static let mail = MailContext(domain: "example.com", incarnation: 1)
     /// A Thursday, at three in the afternoon: day 20,790 since 1970.
     private static let thursday = Timestamp(rawValue: 20_790 * 86_400_000 + 15 * 3_600_000)
     private static let hours = OpeningHours(
@@ -30,7 +30,7 @@ import Testing
         command.mail = Self.mail
         command.actor.sendsIn = command.actor.queues
         let service = QueueService(hours: Self.hours, noReply: rule)
-        let facts = ShardFacts(service: [Fixture.queue.id: service])
+        let facts = ShardContext(service: [Fixture.queue.id: service])
         let step = try CaseMachine.step(record, command, at: now, facts: facts, newID: Fixture.id)
             .get()
         (record, events) = (step.record, step.events)
@@ -38,8 +38,8 @@ import Testing
 
     private mutating func ask() throws {
         try act(.create(Fixture.newCase()), by: .requester)
-        try act(.assignToMe, by: .owner)
-        try act(.requestInfo(question: "Which lamp?"), by: .owner)
+        try act(.assignToMe, by: .assignee)
+        try act(.requestInfo(question: "Which lamp?"), by: .assignee)
         #expect(record?.timers.isEmpty == true, "nobody has read the question yet")
     }
 
@@ -73,8 +73,8 @@ import Testing
         #expect(due(.remind) == nil && due(.noReply) == end)
         try act(.delivered(Fixture.report(isAwaited: false)), by: .system)
         #expect(due(.noReply) == end)
-        try act(.noAnswer, by: .system, at: end)
-        #expect(record?.status == .open && record?.owner == Fixture.Who.owner.actor.id)
+        try act(.noReply, by: .system, at: end)
+        #expect(record?.status == .open && record?.assignee == Fixture.Who.assignee.actor.id)
         #expect(record?.isUnanswered == true)
         #expect(record?.waitsSince == nil)
     }
@@ -84,25 +84,27 @@ import Testing
         try ask()
         try arrive()
         #expect(due(.remind) == nil && due(.noReply) == now + .days(1))
-        try act(.noAnswer, by: .system, at: due(.noReply))
+        try act(.noReply, by: .system, at: due(.noReply))
         #expect(record?.status == .open && events.allSatisfy { $0.outgoingMail == nil })
     }
 
     @Test(arguments: [
-        CaseAction.comment(CaseMessage(text: "Restart it.")), .requestInfo(question: "Better?"),
+        CaseAction.reply(CaseMessage(text: "Restart it.")), .requestInfo(question: "Better?"),
     ])
     mutating func silenceAfterAnAIAgentsAnswerEscalates(answer: CaseAction) throws {
         try act(.create(Fixture.newCase()), by: .requester)
         try act(.assignToMe, by: .ai)
-        #expect(due(.assistant) == now + CaseLimits.assistantSilence)
+        #expect(due(.assistant) == now + CaseLimits.assistantNoReplyTimeout)
         try act(answer, by: .ai)
         let end = try #require(due(.assistant))
-        #expect(end == now + CaseLimits.assistantSilence && record?.waitsSince == Self.thursday)
+        #expect(
+            end == now + CaseLimits.assistantNoReplyTimeout && record?.waitsSince == Self.thursday
+        )
         // Its next message gains it no time.
-        try act(.comment(CaseMessage(text: "Hello?")), by: .ai, at: now + .seconds(60))
+        try act(.reply(CaseMessage(text: "Hello?")), by: .ai, at: now + .seconds(60))
         #expect(due(.assistant) == end)
-        try act(.noAnswer, by: .system, at: end)
-        #expect(record?.status == .escalated && record?.owner == nil)
+        try act(.noReply, by: .system, at: end)
+        #expect(record?.status == .escalated && record?.assignee == nil)
         #expect(record?.escalation?.target == .queue(Fixture.queue.id))
     }
 
@@ -119,10 +121,10 @@ import Testing
         try arrive()
         // The agent's comment restarts the two-hour timeout on Thursday at 16:00. Only one working
         // hour is left that day, so the timeout ends on Friday.
-        try act(.comment(CaseMessage(text: "The red one?")), by: .owner, at: now + .seconds(3_600))
+        try act(.reply(CaseMessage(text: "The red one?")), by: .assignee, at: now + .seconds(3_600))
         try arrive()
         #expect(due(.noReply) == Self.thursday + .seconds(18 * 3_600))
-        try act(.noAnswer, by: .system, at: due(.noReply))
+        try act(.noReply, by: .system, at: due(.noReply))
         #expect(record?.status == .open)
     }
 
@@ -130,16 +132,16 @@ import Testing
     /// reopens.
     @Test mutating func caseParkedWithoutAnEndTimeEventuallyReopens() throws {
         try act(.create(Fixture.newCase()), by: .requester)
-        try act(.assignToMe, by: .owner)
+        try act(.assignToMe, by: .assignee)
         for action in [
             CaseAction.park(reason: "stock", until: nil),
-            .waitForExternal(party: "help@carrier.example", reason: "parcel"),
+            .waitOnThirdParty(party: "help@carrier.example", reason: "parcel"),
         ] {
-            try act(action, by: .owner)
+            try act(action, by: .assignee)
             let back = try #require(due(.noReply))
             #expect(record?.timers.map(\.kind) == [.noReply] && back > now + .days(7))
             #expect(throws: CaseRefusal.self) { try act(.resume, by: .system, at: back) }
-            try act(.noAnswer, by: .system, at: back)
+            try act(.noReply, by: .system, at: back)
             #expect(record?.status == .open)
         }
     }

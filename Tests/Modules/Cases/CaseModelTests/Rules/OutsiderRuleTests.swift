@@ -13,7 +13,7 @@ import Testing
         #expect(CaseMachine.decide(nil, known, at: Fixture.now, newID: Fixture.id).value != nil)
         // An agent may create a case for another team, but may not own it.
         #expect(Fixture.result(nil, create, by: .otherTeam).value?.record.status == .new)
-        let owned = CaseAction.create(Fixture.newCase(asOwner: true))
+        let owned = CaseAction.create(Fixture.newCase(asAssignee: true))
         #expect(
             Fixture.result(nil, owned, by: .otherTeam).refusal == .wrongTeam(team: Fixture.support)
         )
@@ -42,19 +42,19 @@ import Testing
         let open = Fixture.record(.open)
         var ann = Fixture.Who.requester.actor
         func result(_ address: String) -> Result<CaseStep, CaseRefusal> {
-            let update = CaseAction.update(FieldUpdate(title: "New", requesterAddress: address))
+            let update = CaseAction.update(FieldUpdate(title: "New", requesterEmail: address))
             return CaseMachine.step(open, Fixture.command(update, by: ann), at: Fixture.now)
         }
-        guard case .invalid(FieldName.requesterAddress, _)? = result("eve@example.net").refusal
+        guard case .invalid(FieldName.requesterEmail, _)? = result("eve@example.net").refusal
         else {
             Issue.record("a stranger's address was taken")
             return
         }
-        #expect(result(open.requester.address).value != nil)
-        ann.aliases = [PrincipalID("mailto:ann@work.example")]
-        #expect(result("Ann@Work.example").value?.record.requester.address == "Ann@Work.example")
+        #expect(result(open.requester.email).value != nil)
+        ann.aliases = [UserID("mailto:ann@work.example")]
+        #expect(result("Ann@Work.example").value?.record.requester.email == "Ann@Work.example")
         var new = Fixture.newCase()
-        new.requester.address = "eve@example.net"
+        new.requester.email = "eve@example.net"
         guard case .invalid? = Fixture.result(nil, .create(new), by: .requester).refusal else {
             Issue.record("a case answers a stranger")
             return
@@ -72,8 +72,8 @@ import Testing
         }
         let create = Fixture.result(nil, .create(Fixture.newCase()), by: link).refusal
         #expect(create == .notByLink(action: .create))
-        let update = FieldUpdate(requesterName: "Ben", requesterAddress: "ben@example.net")
-        let bens = try #require(Fixture.result(solved, .update(update), by: .owner).value).record
+        let update = FieldUpdate(requesterName: "Ben", requesterEmail: "ben@example.net")
+        let bens = try #require(Fixture.result(solved, .update(update), by: .assignee).value).record
         #expect(!CaseMachine.maySee(link.actor, bens))
     }
 
@@ -83,13 +83,13 @@ import Testing
         var record = Fixture.record(.new)
         let other = Fixture.Who.otherTeam
         #expect(!CaseMachine.maySee(other.actor, record))
-        let theirs = QueueFacts(id: QueueID("invoices"), team: Fixture.billing)
+        let theirs = QueueRef(id: QueueID("invoices"), team: Fixture.billing)
         record.alsoFor = [theirs]
         #expect(CaseMachine.maySee(other.actor, record))
         let taken = try #require(Fixture.result(record, .assignToMe, by: other).value).record
-        #expect(taken.status == .open && taken.owner == other.actor.id)
+        #expect(taken.status == .open && taken.assignee == other.actor.id)
         #expect(taken.queue == theirs.id && taken.team == theirs.team && taken.alsoFor.isEmpty)
-        let answer = CaseAction.comment(CaseMessage(text: "We look into it."))
+        let answer = CaseAction.reply(CaseMessage(text: "We look into it."))
         let answered = try #require(Fixture.result(record, answer, by: other).value).record
         #expect(answered.status == .open && answered.team == theirs.team)
         for action in [CaseAction.close(notes: "spam"), .delete(reason: "spam"), .note("hm")] {
@@ -103,22 +103,22 @@ import Testing
     /// requester can no longer see the case.
     @Test func accessFollowsACorrectedCustomer() throws {
         let open = Fixture.record(.open)
-        let update = FieldUpdate(requesterName: "Ben", requesterAddress: "Ben@Example.net")
-        let step = try #require(Fixture.result(open, .update(update), by: .owner).value)
-        #expect(step.record.requester.principal == PrincipalID("mailto:ben@example.net"))
+        let update = FieldUpdate(requesterName: "Ben", requesterEmail: "Ben@Example.net")
+        let step = try #require(Fixture.result(open, .update(update), by: .assignee).value)
+        #expect(step.record.requester.identity == UserID("mailto:ben@example.net"))
         let ben = Actor(
-            id: PrincipalID("ben"),
+            id: UserID("ben"),
             role: .requester,
-            aliases: [PrincipalID("mailto:ben@example.net")]
+            aliases: [UserID("mailto:ben@example.net")]
         )
         #expect(CaseMachine.maySee(ben, step.record))
         #expect(!CaseMachine.maySee(Fixture.Who.requester.actor, step.record))
-        #expect(step.events.allSatisfy { $0.isStaffOnly })
+        #expect(step.events.allSatisfy { $0.isInternal })
         // An AI agent must not change the requester's details, because a crafted message could
         // trick it into doing so.
         for (field, change) in [
             (FieldName.requesterName, FieldUpdate(requesterName: "Ben")),
-            (FieldName.requesterAddress, FieldUpdate(requesterAddress: "ben@example.net")),
+            (FieldName.requesterEmail, FieldUpdate(requesterEmail: "ben@example.net")),
             (FieldName.requesterPhone, FieldUpdate(requesterPhone: "+4681234")),
         ] {
             #expect(
@@ -128,34 +128,34 @@ import Testing
         }
         // Adding a callback number does not change the requester's identity.
         let phone = CaseAction.update(FieldUpdate(requesterPhone: "+46701234567"))
-        let called = Fixture.result(open, phone, by: .owner).value
-        #expect(called?.record.requester.principal == open.requester.principal)
+        let called = Fixture.result(open, phone, by: .assignee).value
+        #expect(called?.record.requester.identity == open.requester.identity)
     }
 
     @Test func thirdPartyCommentIsFlaggedAndHidden() {
-        let word = CaseAction.comment(CaseMessage(text: "buy my lamps", from: "who@example.net"))
+        let word = CaseAction.reply(CaseMessage(text: "buy my lamps", from: "who@example.net"))
         let step = Fixture.result(Fixture.record(.open), word, by: .thirdParty).value
         #expect(step?.record.status == .open && step?.record.waitsSince == nil)
-        #expect(step?.record.lastMessage?.isCustomers == false)
+        #expect(step?.record.lastMessage?.fromCustomer == false)
         guard case .commentAdded(_, byThirdParty: true)? = step?.events.first else {
             Issue.record("not flagged: \(String(describing: step?.events))")
             return
         }
-        #expect(step?.events.first?.isStaffOnly == true)
+        #expect(step?.events.first?.isInternal == true)
         #expect(step?.record.firstResponseAt == nil)
     }
 
     /// If a third party replies to one of our mails, the status changes as if the customer had
     /// replied. The message is still attributed to the third party.
     @Test func thirdPartyReplyToOurMailActsLikeACustomerReply() throws {
-        let word = CaseAction.comment(CaseMessage(text: "No!", from: "ann@home.example"))
+        let word = CaseAction.reply(CaseMessage(text: "No!", from: "ann@home.example"))
         let record = Fixture.record(.resolved)
         let step = try #require(Fixture.result(record, word, by: .correspondent).value)
         #expect(step.record.status == .open && step.record.reopenCount == 0)
         #expect(step.record.waitsSince == Fixture.now)
-        #expect(step.record.lastMessage?.from == PrincipalID("ann@home.example"))
-        #expect(step.record.lastMessage?.isCustomers == true)
-        #expect(step.events.first?.isStaffOnly == true)
+        #expect(step.record.lastMessage?.from == UserID("ann@home.example"))
+        #expect(step.record.lastMessage?.fromCustomer == true)
+        #expect(step.events.first?.isInternal == true)
         // Replying to a mail grants access only to that mail's case.
         var channel = Fixture.Who.correspondent.actor
         channel.onlyCase = Fixture.otherID
@@ -175,7 +175,7 @@ import Testing
         let mark = NamedValue(Interaction.sender, Interaction.forged)
         let mail = Interaction(channel: .email, info: [mark])
         let word = CaseMessage(text: "sent", interaction: mail, from: "help@c.example")
-        let step = Fixture.result(record, .comment(word), by: .awaitedParty).value
+        let step = Fixture.result(record, .reply(word), by: .awaitedParty).value
         #expect(step?.record.status == .pending)
     }
 
@@ -183,7 +183,7 @@ import Testing
         func status(party: String, from: String) -> CaseStatus? {
             var record = Fixture.record(.pending)
             record.pendingReason = .external(party: party, reason: "r")
-            let word = CaseAction.comment(CaseMessage(text: "sent", from: from))
+            let word = CaseAction.reply(CaseMessage(text: "sent", from: from))
             return Fixture.result(record, word, by: .awaitedParty).value?.record.status
         }
         #expect(status(party: "Help <help@c.example>", from: "HELP@C.EXAMPLE") == .open)

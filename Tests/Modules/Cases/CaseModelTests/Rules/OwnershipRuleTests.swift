@@ -7,16 +7,16 @@ import Testing
 extension RuleTests {
     @Test func offerRequiresASuitableAgent() {
         let record = Fixture.record(.new)
-        func offer(_ agent: AgentFacts, by who: Fixture.Who = .system) -> CaseRefusal? {
+        func offer(_ agent: AgentInfo, by who: Fixture.Who = .system) -> CaseRefusal? {
             Fixture.result(record, .assign(agent), by: who).refusal
         }
         var agent = Fixture.freeAgent
         #expect(offer(agent) == nil)
         agent.isAvailable = false
         #expect(offer(agent) == .unsuitableAgent(id: agent.id, reason: "not available"))
-        agent = AgentFacts(id: agent.id, role: .agent, teams: [Fixture.billing])
+        agent = AgentInfo(id: agent.id, role: .agent, teams: [Fixture.billing])
         #expect(offer(agent) == .unsuitableAgent(id: agent.id, reason: "not in the case's team"))
-        agent = AgentFacts(id: PrincipalID("ai-1"), role: .aiAgent, teams: [Fixture.support])
+        agent = AgentInfo(id: UserID("ai-1"), role: .aiAgent, teams: [Fixture.support])
         #expect(
             offer(agent, by: .supervisor)
                 == .unsuitableAgent(id: agent.id, reason: "neither an agent nor a supervisor")
@@ -54,7 +54,7 @@ extension RuleTests {
                 == .needsSupervisor
         )
         #expect(Fixture.result(record, .assignToMe, by: .supervisor).value?.record.status == .open)
-        let boss = AgentFacts(id: PrincipalID("bea"), role: .supervisor, teams: [])
+        let boss = AgentInfo(id: UserID("bea"), role: .supervisor, teams: [])
         let offered = Fixture.result(record, .assign(boss), by: .system).value?.record
         #expect(offered?.status == .assigned && offered?.escalation?.target == .supervisor)
     }
@@ -62,28 +62,28 @@ extension RuleTests {
     @Test func anEscalatedCaseStaysWithItsSupervisorUntilItIsHandedBack() throws {
         var record = Fixture.record(.escalated)
         record.escalation?.target = .supervisor
-        let reply = Fixture.action(.comment, by: .agent)
+        let reply = Fixture.action(.reply, by: .agent)
         let taken = try Fixture.result(record, .assignToMe, by: .supervisor).get().record
-        for name in [ActionName.comment, .park, .proposeSolution, .merge, .update, .forward] {
+        for name in [ActionName.reply, .park, .resolve, .merge, .update, .forward] {
             let action = Fixture.action(name, by: .agent)
             #expect(Fixture.result(taken, action, by: .agent).refusal == .needsSupervisor)
         }
-        let olle = AgentFacts(id: PrincipalID("olle"), role: .agent, teams: [Fixture.support])
+        let olle = AgentInfo(id: UserID("olle"), role: .agent, teams: [Fixture.support])
         for before in [record, taken] {
             let given = try Fixture.result(before, .reassign(olle, reason: ""), by: .supervisor)
                 .get().record
-            #expect(Fixture.result(given, reply, by: .owner).refusal == nil)
+            #expect(Fixture.result(given, reply, by: .assignee).refusal == nil)
             #expect(Fixture.result(given, reply, by: .agent).refusal == nil)
         }
     }
 
     @Test(arguments: [false, true])
-    func aFollowUpGoesToItsFormerOwnerUnlessRemoved(isGone: Bool) throws {
+    func aFollowUpGoesToItsFormerAssigneeUnlessRemoved(isGone: Bool) throws {
         var new = Fixture.newCase()
-        new.formerOwner = Fixture.freeAgent
+        new.formerAssignee = Fixture.freeAgent
         func created() throws -> CaseRecord {
             let command = Fixture.command(.create(new), by: .thirdParty)
-            let facts = ShardFacts(candidateIsGone: isGone)
+            let facts = ShardContext(candidateIsGone: isGone)
             return try CaseMachine.step(
                 nil,
                 command,
@@ -94,7 +94,7 @@ extension RuleTests {
         }
         let email = try created()
         #expect(email.status == (isGone ? .new : .assigned) && !email.isRinging)
-        #expect(email.owner == (isGone ? nil : Fixture.freeAgent.id))
+        #expect(email.assignee == (isGone ? nil : Fixture.freeAgent.id))
         (new.channel, new.chatWidget) = (.chat, "shop")
         #expect(try created().isRinging == !isGone)
     }
@@ -105,34 +105,34 @@ extension RuleTests {
         // The case's own team may still take it back.
         let kept = Fixture.result(record, .assignToMe, by: .agent).value?.record
         #expect(kept?.status == .open && kept?.team == Fixture.support)
-        let agent = AgentFacts(id: PrincipalID("xerxes"), role: .agent, teams: [Fixture.billing])
+        let agent = AgentInfo(id: UserID("xerxes"), role: .agent, teams: [Fixture.billing])
         let offered = Fixture.result(record, .assign(agent), by: .system).value?.record
         #expect(offered?.status == .assigned && offered?.team == Fixture.support)
         // The case was escalated to the billing team, and each of these actions makes a billing
-        // agent its owner. The case then belongs to billing, but stays in the same queue.
-        let answer = CaseAction.comment(CaseMessage(text: "We look into it."))
+        // agent its assignee. The case then belongs to billing, but stays in the same queue.
+        let answer = CaseAction.reply(CaseMessage(text: "We look into it."))
         for (before, action) in [
             (record, CaseAction.assignToMe), (record, answer), (offered, .accept),
             (offered, answer),
         ] {
             let taken = Fixture.result(before, action, by: .otherTeam).value?.record
-            #expect(taken?.status == .open && taken?.owner == agent.id, "\(action.name)")
+            #expect(taken?.status == .open && taken?.assignee == agent.id, "\(action.name)")
             #expect(taken?.team == Fixture.billing && taken?.queue == Fixture.queue.id)
         }
         // If a supervisor who belongs to no team takes the case, the case's team does not change.
         let boss = Fixture.result(record, .assignToMe, by: .supervisor).value?.record
-        #expect(boss?.owner != nil && boss?.team == Fixture.support)
+        #expect(boss?.assignee != nil && boss?.team == Fixture.support)
     }
 
     @Test func replyingToAQueuedCaseTakesOwnership() {
         let answer = CaseMessage(text: "We look into it.")
-        var command = Fixture.command(.comment(answer), by: .agent)
-        // An agent who replies to a waiting case becomes its owner, even if they are at their case
+        var command = Fixture.command(.reply(answer), by: .agent)
+        // An agent who replies to a waiting case becomes its assignee, even if they are at their case
         // limit. The customer should keep talking to the same agent.
         #expect(!command.needsCapacity)
-        command.assignment = AssignmentFacts(capacity: .full(maximum: 1))
+        command.assignment = AssignmentContext(capacity: .full(maximum: 1))
         let taken = CaseMachine.step(Fixture.record(.new), command, at: Fixture.now).value?.record
-        #expect(taken?.status == .open && taken?.owner == Fixture.Who.agent.actor.id)
+        #expect(taken?.status == .open && taken?.assignee == Fixture.Who.agent.actor.id)
     }
 
     @Test func anEscalationToAQueueMovesThere() {
@@ -141,7 +141,7 @@ extension RuleTests {
             target: .queue(Fixture.otherQueue.id),
             summary: ""
         )
-        var command = Fixture.command(action, by: .owner)
+        var command = Fixture.command(action, by: .assignee)
         let open = Fixture.record(.open)
         #expect(
             CaseMachine.decide(open, command, at: Fixture.now).refusal
@@ -150,12 +150,12 @@ extension RuleTests {
         command.escalationQueue = Fixture.otherQueue
         let moved = CaseMachine.step(open, command, at: Fixture.now).value?.record
         #expect(moved?.queue == Fixture.otherQueue.id && moved?.team == Fixture.billing)
-        #expect(moved?.owner == nil && moved?.queuedAt == Fixture.now)
+        #expect(moved?.assignee == nil && moved?.queuedAt == Fixture.now)
     }
 
     @Test func reassignmentAllowsAnyAgentExceptAI() {
-        var agent = AgentFacts(
-            id: PrincipalID("xerxes"),
+        var agent = AgentInfo(
+            id: UserID("xerxes"),
             role: .agent,
             teams: [Fixture.billing],
             isAvailable: false
@@ -164,14 +164,14 @@ extension RuleTests {
         let moved = Fixture.result(open, .reassign(agent, reason: ""), by: .supervisor).value?
             .record
         #expect(
-            moved?.owner == agent.id && moved?.status == .assigned && moved?.assignedFrom == .new
+            moved?.assignee == agent.id && moved?.status == .assigned && moved?.assignedFrom == .new
         )
         agent.role = .aiAgent
         #expect(Fixture.result(open, .reassign(agent, reason: ""), by: .supervisor).refusal != nil)
         #expect(
-            Fixture.result(open, .transferToAgent(agent, reason: ""), by: .owner).refusal != nil
+            Fixture.result(open, .transferToAgent(agent, reason: ""), by: .assignee).refusal != nil
         )
-        agent = AgentFacts(id: PrincipalID("olle"), role: .agent, teams: [Fixture.support])
+        agent = AgentInfo(id: UserID("olle"), role: .agent, teams: [Fixture.support])
         #expect(
             Fixture.result(open, .reassign(agent, reason: ""), by: .supervisor).refusal
                 == .unchanged
@@ -185,18 +185,19 @@ extension RuleTests {
                 == .unchanged
         )
         #expect(
-            Fixture.result(Fixture.record(.open), action, by: .owner).value?.record.status == .new
+            Fixture.result(Fixture.record(.open), action, by: .assignee).value?.record.status
+                == .new
         )
     }
 
-    @Test func reopeningKeepsTheOwner() {
+    @Test func reopeningKeepsTheAssignee() {
         let record = Fixture.record(.resolved)
         let reopen = CaseAction.reopen(reason: "dark again")
-        func owner(_ who: Fixture.Who) -> PrincipalID? {
-            Fixture.result(record, reopen, by: who).value?.record.owner
+        func assignee(_ who: Fixture.Who) -> UserID? {
+            Fixture.result(record, reopen, by: who).value?.record.assignee
         }
-        #expect(owner(.owner) == PrincipalID("olle"))
-        #expect(owner(.supervisor) == PrincipalID("olle"))
-        #expect(owner(.agent) == PrincipalID("olle"))
+        #expect(assignee(.assignee) == UserID("olle"))
+        #expect(assignee(.supervisor) == UserID("olle"))
+        #expect(assignee(.agent) == UserID("olle"))
     }
 }

@@ -6,16 +6,16 @@ import Testing
 /// Goal: the case of a phone call follows from the set of the call's events.
 @Suite(.short) struct PhoneCallTests {
     private static let ann = Caller(
-        requester: Requester(principal: PrincipalID("tel:+46701234567"), name: "Ann Lind"),
+        requester: Requester(identity: UserID("tel:+46701234567"), name: "Ann Lind"),
         titles: CallTitles(plain: "Call from Ann Lind", callBack: "Call back: Ann Lind"),
         queue: Fixture.queue
     )
-    private static let olle = AgentFacts(
-        id: Fixture.Who.owner.actor.id,
+    private static let olle = AgentInfo(
+        id: Fixture.Who.assignee.actor.id,
         role: .agent,
         teams: [Fixture.queue.team]
     )
-    private static let robot = AgentFacts(
+    private static let robot = AgentInfo(
         id: Fixture.Who.ai.actor.id,
         role: .aiAgent,
         teams: [Fixture.queue.team]
@@ -37,15 +37,15 @@ import Testing
     private struct Line {
         var record: CaseRecord?
         var now = Fixture.now
-        var facts = ShardFacts()
-        var statistics: [PrincipalID?: CaseStatistics] = [:]
+        var facts = ShardContext()
+        var statistics: [UserID?: CaseStatistics] = [:]
 
         var call: PhoneCallRecord? { record?.calls?.current }
 
         mutating func report(
             _ events: CallEvent...,
             of id: String = "1",
-            by agent: AgentFacts? = nil,
+            by agent: AgentInfo? = nil,
             isOutbound: Bool = false,
             from caller: Caller = ann,
             change: (inout CallReport) -> Void = { _ in }
@@ -56,7 +56,7 @@ import Testing
                 (report.agent, report.caller) = (agent, caller)
                 change(&report)
                 var new = Fixture.newCase()
-                (new.channel, new.queue, new.call) = (.call, caller.queue, report)
+                (new.channel, new.queue, new.call) = (.phone, caller.queue, report)
                 try act(record == nil ? .create(new) : .reportCall(report), by: .thirdParty)
             }
         }
@@ -108,7 +108,7 @@ import Testing
             let title = state == .missed ? "Call back: Ann Lind" : "Call from Ann Lind"
             #expect(line.call?.state == state && record.title == title, "\(order)")
             #expect(record.status == (isAnswered ? .open : .new), "\(order)")
-            #expect(record.owner == (isAnswered ? Self.frida.id : nil), "\(order)")
+            #expect(record.assignee == (isAnswered ? Self.frida.id : nil), "\(order)")
             #expect(record.isAnswered == isAnswered && record.isInCall == !isOver, "\(order)")
             #expect((record.waitsSince != nil) == (!isAnswered || hasVoicemail), "\(order)")
             #expect(line.call?.hasVoicemail == hasVoicemail && record.calls?.count == 1)
@@ -121,13 +121,13 @@ import Testing
         let between = line.now
         for agent in [Self.olle, Self.frida] {
             try line.report(.answer, by: agent)
-            #expect(line.record?.owner == agent.id && line.record?.wasHandedOn == true)
+            #expect(line.record?.assignee == agent.id && line.record?.wasHandedOn == true)
         }
         #expect(throws: CaseRefusal.alreadyDone(action: .reportCall)) {
             try line.report(.answer, by: Self.frida)
         }
         try line.report(.answer, by: Self.olle, change: { $0.at = between })
-        #expect(line.record?.owner == Self.frida.id && line.call?.agent == Self.frida.id)
+        #expect(line.record?.assignee == Self.frida.id && line.call?.agent == Self.frida.id)
         #expect(line.record?.answers == 1)
     }
 
@@ -135,7 +135,7 @@ import Testing
         var line = Line()
         try line.report(.answer, by: Self.olle)
         try line.report(.newCall, change: { $0.queue = Fixture.otherQueue })
-        #expect(line.record?.queue == Fixture.otherQueue.id && line.record?.owner == nil)
+        #expect(line.record?.queue == Fixture.otherQueue.id && line.record?.assignee == nil)
         try line.report(.hangup)
         #expect(line.record?.title == "Call back: Ann Lind" && line.record?.waitsSince != nil)
     }
@@ -152,31 +152,31 @@ import Testing
         #expect(line.call?.endedAt == line.now)
     }
 
-    @Test func firstAnswerOpensAnAcceptedCaseAndLeavesItsOwner() throws {
+    @Test func firstAnswerOpensAnAcceptedCaseAndLeavesItsAssignee() throws {
         var line = Line(record: Fixture.record(.pending))
         try line.report(.answer, by: Self.frida)
-        #expect(line.record?.status == .open && line.record?.owner == Self.olle.id)
+        #expect(line.record?.status == .open && line.record?.assignee == Self.olle.id)
     }
 
     @Test func answerOfAnAIAgentIsNoResponseAndTakesNoCaseFromAPerson() throws {
         var line = Line()
         try line.report(.newCall, .answer, by: Self.robot)
-        #expect(line.record?.owner == Self.robot.id && line.record?.waitsSince != nil)
+        #expect(line.record?.assignee == Self.robot.id && line.record?.waitsSince != nil)
         #expect(line.record?.firstResponseAt == nil)
         try line.report(.answer, by: Self.olle)
-        #expect(line.record?.owner == Self.olle.id && line.record?.firstResponseAt == line.now)
+        #expect(line.record?.assignee == Self.olle.id && line.record?.firstResponseAt == line.now)
 
         line = Line(record: Fixture.record(.pending))
         try line.report(.answer, by: Self.robot)
         try line.act(.escalate(reason: "", target: .supervisor, summary: "A leak."), by: .ai)
-        #expect(line.record?.status == .open && line.record?.owner == Self.olle.id)
+        #expect(line.record?.status == .open && line.record?.assignee == Self.olle.id)
         #expect(line.record?.waitsSince != nil)
     }
 
     @Test func answerOfAnUnknownOrRemovedAgentGivesTheCaseToNobody() throws {
         for agent in [nil, Self.frida] {
             var line = Line()
-            line.facts.candidateIsGone = agent != nil
+            line.facts.candidateIsRemoved = agent != nil
             try line.report(.answer, by: agent)
             #expect(line.record?.status == .new && line.call?.state == .answered)
             #expect(line.call?.agent == nil)
@@ -188,12 +188,12 @@ import Testing
         for id in 1...20 { try line.report(.newCall, .hangup, of: "\(id)") }
         try line.report(.newCall, .hangup, of: "a", by: Self.olle, isOutbound: true)
         #expect(line.record?.calls?.count == 20 && line.record?.calls?.recent.count == 16)
-        #expect(line.record?.title == "Call back: Ann Lind" && line.record?.owner == nil)
+        #expect(line.record?.title == "Call back: Ann Lind" && line.record?.assignee == nil)
         #expect(line.record?.firstResponseAt == nil)
         try line.report(.answer, of: "b", by: Self.olle, isOutbound: true)
-        #expect(line.record?.firstResponseAt == line.now && line.record?.owner == Self.olle.id)
+        #expect(line.record?.firstResponseAt == line.now && line.record?.assignee == Self.olle.id)
         #expect(line.record?.calls?.needsCallBack == false && line.record?.waitsSince == nil)
-        #expect(line.statistics[Self.olle.id]?.firstAnswer.count == 1)
+        #expect(line.statistics[Self.olle.id]?.firstResponseTime.count == 1)
     }
 
     @Test func callsWithoutAHangupTimeOut() throws {
@@ -210,10 +210,10 @@ import Testing
     @Test func missedCallWakesAParkedCaseAndLeavesTheTitleOfStaff() throws {
         var line = Line()
         try line.report(.newCall)
-        try line.act(.assignToMe, by: .owner)
-        try line.act(.update(FieldUpdate(title: "Invoice")), by: .owner)
+        try line.act(.assignToMe, by: .assignee)
+        try line.act(.update(FieldUpdate(title: "Invoice")), by: .assignee)
         try line.report(.hangup)
-        try line.act(.park(reason: "", until: nil), by: .owner)
+        try line.act(.park(reason: "", until: nil), by: .assignee)
         try line.report(.newCall, of: "2")
         #expect(line.record?.status == .parked)
         try line.report(.hangup, of: "2")
@@ -223,7 +223,7 @@ import Testing
     @Test func hangupLeavesAResolvedCaseAloneButAVoicemailReopensIt() throws {
         var line = Line()
         try line.report(.answer, by: Self.olle)
-        try line.act(.proposeSolution(note: "", message: ""), by: .owner)
+        try line.act(.resolve(note: "", message: ""), by: .assignee)
         let seen = line.record?.changeVersion
         try line.report(.hangup)
         #expect(line.record?.status == .resolved && line.record?.changeVersion == seen)
@@ -233,7 +233,7 @@ import Testing
 
     @Test func laterEventNamesTheCallerAndTheQueueOfABareVoicemail() throws {
         var nobody = Self.ann
-        nobody.requester = Requester(principal: PrincipalID("visitor:call:1"))
+        nobody.requester = Requester(identity: UserID("visitor:call:1"))
         (nobody.queue, nobody.isMissing) = (Fixture.otherQueue, true)
         nobody.titles = CallTitles(plain: "Call", callBack: "Call back")
         var line = Line()

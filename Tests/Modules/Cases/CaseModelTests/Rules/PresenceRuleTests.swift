@@ -4,30 +4,30 @@ import Testing
 
 @testable import CaseModel
 
-/// Tests cases whose owner is absent.
+/// Tests cases whose assignee is absent.
 @Suite(.short) struct PresenceRuleTests {
     private func waiting(for role: Role = .agent) throws -> CaseRecord {
-        let owned = Fixture.record(.open, owner: role == .aiAgent ? .ai : .agent)
+        let owned = Fixture.record(.open, assignee: role == .aiAgent ? .ai : .agent)
         let release = CaseAction.release(note: "not there")
         return try #require(Fixture.result(owned, release, by: .system).value).record
     }
 
     private func assign(_ record: CaseRecord) throws -> CaseRecord {
         var command = Fixture.command(.assign(Fixture.freeAgent), by: .system)
-        command.assignment = AssignmentFacts(offerTime: .seconds(60))
+        command.assignment = AssignmentContext(acceptTimeout: .seconds(60))
         return try #require(CaseMachine.step(record, command, at: Fixture.now).value).record
     }
 
-    /// A colleague can take a case over only if its owner is absent.
-    @Test func takeoverRequiresAnAbsentOwner() {
+    /// A colleague can take a case over only if its assignee is absent.
+    @Test func takeoverRequiresAnAbsentAssignee() {
         let open = Fixture.record(.open)
         var command = Fixture.command(.assignToMe, by: .agent)
         func refusal(_ isThere: Bool) -> CaseRefusal? {
-            let owner = OwnerFacts(id: Fixture.Who.owner.actor.id, isThere: isThere)
-            command.assignment = AssignmentFacts(owner: owner)
+            let assignee = AssigneeInfo(id: Fixture.Who.assignee.actor.id, isThere: isThere)
+            command.assignment = AssignmentContext(assignee: assignee)
             return CaseMachine.decide(open, command, at: Fixture.now).refusal
         }
-        #expect(refusal(true) == .ownerAtWork(Fixture.Who.owner.actor.id))
+        #expect(refusal(true) == .assigneeActive(Fixture.Who.assignee.actor.id))
         #expect(refusal(false) == nil)
     }
 
@@ -35,11 +35,11 @@ import Testing
     /// even if an agent declines it first.
     @Test func returnedCaseStaysAtTheFrontOfItsQueue() throws {
         let back = try waiting()
-        #expect(back.status == .new && back.owner == nil)
+        #expect(back.status == .new && back.assignee == nil)
         #expect(back.turn > Fixture.record(.escalated).turn)
         let assigned = try assign(back)
         let declined = Fixture.Who.agent.actor
-        var decline = Fixture.command(.decline(reason: "busy"), by: .owner)
+        var decline = Fixture.command(.decline(reason: "busy"), by: .assignee)
         decline.actor = declined
         decline.actor.id = Fixture.freeAgent.id
         let again = try #require(
@@ -58,7 +58,7 @@ import Testing
             return CaseMachine.decide(record, command, at: Fixture.now).refusal
         }
         #expect(try take(waiting()) == nil)
-        #expect(try take(waiting(for: .aiAgent)) == .notOwner(action: .assignToMe))
+        #expect(try take(waiting(for: .aiAgent)) == .notAssignee(action: .assignToMe))
     }
 
     @Test func chatThatHasEndedDoesNotRing() throws {
@@ -92,16 +92,17 @@ import Testing
         }
     }
 
-    /// When a timer reopens a parked case, the case is flagged until its owner acts. If the owner
+    /// When a timer reopens a parked case, the case is flagged until its assignee acts. If the assignee
     /// is absent, the flag lets a colleague notice the case.
-    @Test func unparkedCaseIsFlaggedUntilItsOwnerActs() throws {
+    @Test func unparkedCaseIsFlaggedUntilItsAssigneeActs() throws {
         var parked = Fixture.record(.parked)
-        parked.dueAt = Fixture.now
+        parked.nextTimerAt = Fixture.now
         let back = try #require(Fixture.result(parked, .resume, by: .system).value).record
         #expect(back.status == .open && back.backSince == Fixture.now)
-        let noted = try #require(Fixture.result(back, .note("I'll call"), by: .owner).value).record
+        let noted = try #require(Fixture.result(back, .note("I'll call"), by: .assignee).value)
+            .record
         #expect(noted.backSince == nil)
-        let resumed = Fixture.result(parked, .resume, by: .owner).value?.record
+        let resumed = Fixture.result(parked, .resume, by: .assignee).value?.record
         #expect(resumed?.status == .open && resumed?.backSince == nil)
     }
 }

@@ -16,21 +16,23 @@ import Testing
             record,
             Fixture.command(action, by: who),
             at: Fixture.now,
-            facts: ShardFacts(service: service),
+            facts: ShardContext(service: service),
             newID: Fixture.otherID
         )
     }
 
     private func moved(_ status: CaseStatus) throws -> CaseRecord {
         let action = CaseAction.transferToQueue(Fixture.otherQueue, reason: "an invoice")
-        return try #require(step(Fixture.record(status), action, by: .owner).value).record
+        return try #require(step(Fixture.record(status), action, by: .assignee).value).record
     }
 
     @Test(arguments: [CaseStatus.assigned, .open, .parked, .pending])
-    func takeBackRestoresStatusOwnerAndQueue(status: CaseStatus) throws {
-        let back = try #require(step(moved(status), .takeBack, by: .owner).value).record
+    func takeBackRestoresStatusAssigneeAndQueue(status: CaseStatus) throws {
+        let back = try #require(step(moved(status), .undoTransfer, by: .assignee).value).record
         let before = Fixture.record(status)
-        #expect(back.status == status && back.owner == before.owner && back.queue == before.queue)
+        #expect(
+            back.status == status && back.assignee == before.assignee && back.queue == before.queue
+        )
         #expect(back.parkedReason == before.parkedReason)
         #expect(back.pendingReason == before.pendingReason)
     }
@@ -39,12 +41,12 @@ import Testing
     /// the move then makes the case open instead of restoring its old status.
     @Test(arguments: [CaseStatus.parked, .pending])
     func takeBackAfterACustomerReplyOpensTheCase(status: CaseStatus) throws {
-        let comment = Fixture.action(.comment, by: .requester)
+        let comment = Fixture.action(.reply, by: .requester)
         let answered = try #require(step(moved(status), comment, by: .requester).value).record
         #expect(answered.status == .new)
-        let back = try #require(step(answered, .takeBack, by: .owner).value).record
-        #expect(back.status == .open && back.owner == Fixture.Who.owner.actor.id)
-        #expect(back.dueAt == nil && back.noReply == nil && back.waitsSince != nil)
+        let back = try #require(step(answered, .undoTransfer, by: .assignee).value).record
+        #expect(back.status == .open && back.assignee == Fixture.Who.assignee.actor.id)
+        #expect(back.nextTimerAt == nil && back.noReply == nil && back.waitsSince != nil)
     }
 
     /// Goal: undoing a move never sends a case back to a removed queue, or to a team that no longer
@@ -53,11 +55,11 @@ import Testing
         let record = try moved(.open)
         var service = [Fixture.otherQueue.id: QueueService(team: Fixture.billing)]
         #expect(
-            step(record, .takeBack, by: .owner, service).refusal
+            step(record, .undoTransfer, by: .assignee, service).refusal
                 == .invalid(field: "queue", reason: "was removed")
         )
         service[Fixture.queue.id] = QueueService(team: Fixture.billing)
-        let back = try #require(step(record, .takeBack, by: .owner, service).value).record
+        let back = try #require(step(record, .undoTransfer, by: .assignee, service).value).record
         #expect(back.queue == Fixture.queue.id && back.team == Fixture.billing)
     }
 }

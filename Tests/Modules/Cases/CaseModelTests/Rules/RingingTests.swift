@@ -10,7 +10,7 @@ import Testing
 
     private func begun() throws -> CaseRecord {
         var new = NewCase(
-            requester: Requester(principal: Fixture.requester, name: "Anna"),
+            requester: Requester(identity: Fixture.requester, name: "Anna"),
             channel: .chat,
             firstMessage: CaseMessage(text: "No light"),
             queue: Fixture.queue
@@ -27,14 +27,14 @@ import Testing
     ) throws -> CaseRecord {
         var command = Fixture.command(action, by: who)
         command.target = record.id
-        if who == .system { command.assignment = AssignmentFacts(offerTime: .seconds(30)) }
+        if who == .system { command.assignment = AssignmentContext(acceptTimeout: .seconds(30)) }
         return try CaseMachine.step(record, command, at: start + .seconds(seconds)).get().record
     }
 
     @Test func chatRingsForTwoMinutesAndTheLastAgentGetsTheWholeOfferTime() throws {
         let offer = CaseAction.assign(Fixture.freeAgent)
         let ringing = try step(begun(), offer, by: .system, after: 119)
-        #expect(ringing.isRinging && ringing.dueAt == start + .seconds(149))
+        #expect(ringing.isRinging && ringing.nextTimerAt == start + .seconds(149))
         let missed = try step(ringing, .decline(reason: ""), by: .system, after: 149)
         let assigned = try step(missed, offer, by: .system, after: 149)
         #expect(assigned.status == .assigned && !assigned.isRinging)
@@ -49,19 +49,22 @@ import Testing
     }
 
     @Test func handOverRingsAgainWhileTheChatIsLively() throws {
-        let open = try step(begun(), .assignToMe, by: .owner, after: 5)
+        let open = try step(begun(), .assignToMe, by: .assignee, after: 5)
         #expect(open.ringsUntil == nil)
         let transfer = CaseAction.transferToAgent(Fixture.freeAgent, reason: "")
-        let direct = try step(open, transfer, by: .owner, after: 300)
-        #expect(direct.dueAt == start + .seconds(360) && direct.ringsUntil == start + .seconds(420))
+        let direct = try step(open, transfer, by: .assignee, after: 300)
+        #expect(
+            direct.nextTimerAt == start + .seconds(360)
+                && direct.ringsUntil == start + .seconds(420)
+        )
         let queued = try step(
             open,
             .transferToQueue(Fixture.queue, reason: ""),
-            by: .owner,
+            by: .assignee,
             after: 300
         )
         #expect(try step(queued, .assign(Fixture.freeAgent), by: .system, after: 301).isRinging)
-        let late = try step(open, transfer, by: .owner, after: 600)
+        let late = try step(open, transfer, by: .assignee, after: 600)
         #expect(late.status == .assigned && !late.isRinging)
     }
 }

@@ -27,7 +27,7 @@ import Testing
             record,
             Fixture.command(action, by: who),
             at: now,
-            facts: ShardFacts(service: [Fixture.queue.id: Self.service]),
+            facts: ShardContext(service: [Fixture.queue.id: Self.service]),
             newID: Fixture.id
         )
         record = try result.get().record
@@ -42,23 +42,23 @@ import Testing
         try act(.create(Fixture.newCase()), by: .requester)
         #expect(left(.answer) == 1_000 && left(.solution) == 5_000)
         // The customer's second message does not postpone the deadline for the staff reply.
-        try act(.comment(CaseMessage(text: "Hello?")), by: .requester)
+        try act(.reply(CaseMessage(text: "Hello?")), by: .requester)
         #expect(left(.answer) == 990)
-        try act(.assignToMe, by: .owner)
-        try act(.update(FieldUpdate(priority: .urgent)), by: .owner)
+        try act(.assignToMe, by: .assignee)
+        try act(.update(FieldUpdate(priority: .urgent)), by: .assignee)
         #expect(left(.answer) == 70)
-        try act(.comment(CaseMessage(text: "We look.")), by: .owner)
+        try act(.reply(CaseMessage(text: "We look.")), by: .assignee)
         #expect(left(.answer) == nil && left(.solution) == 4_960)
         // The solution clock pauses while the case waits for the customer.
-        try act(.requestInfo(question: "Which lamp?"), by: .owner)
+        try act(.requestInfo(question: "Which lamp?"), by: .assignee)
         #expect(left(.solution) == nil)
-        try act(.comment(CaseMessage(text: "The red one.")), by: .requester, after: 9_000)
+        try act(.reply(CaseMessage(text: "The red one.")), by: .requester, after: 9_000)
         #expect(left(.answer) == 2_000 && left(.solution) == 4_950)
-        try act(.proposeSolution(note: "fuse", message: "A new fuse."), by: .owner)
+        try act(.resolve(note: "fuse", message: "A new fuse."), by: .assignee)
         #expect(left(.answer) == nil && left(.solution) == nil)
         try act(.rejectSolution(reason: ""), by: .requester, after: 70)
         #expect(left(.answer) == 2_000 && left(.solution) == 4_940)
-        try act(.close(notes: "done"), by: .owner)
+        try act(.close(notes: "done"), by: .assignee)
         #expect(record?.timers.isEmpty == true)
     }
 
@@ -66,26 +66,26 @@ import Testing
         try act(.create(Fixture.newCase()), by: .requester)
         for (time, isLate) in [(Int64(800), false), (200, true)] {
             #expect(throws: CaseRefusal.self) {
-                try act(.serviceLevel(.answer), by: .system, after: time - 1)
+                try act(.sla(.answer), by: .system, after: time - 1)
             }
             let version = record?.changeVersion
-            try act(.serviceLevel(.answer), by: .system, after: 1)
+            try act(.sla(.answer), by: .system, after: 1)
             #expect(record?.clock(.answer)?.stage == (isLate ? .late : .near))
             // Marking a deadline as near or missed leaves `changeVersion` unchanged, so agents'
             // commands get no version conflict.
             #expect(record?.changeVersion == version)
         }
         #expect(throws: CaseRefusal.self) {
-            try act(.serviceLevel(.answer), by: .system, after: 9_000)
+            try act(.sla(.answer), by: .system, after: 9_000)
         }
     }
 
     @Test mutating func aNewPriorityDoesNotCountTheTimeThatTheCustomerTook() throws {
         try act(.create(Fixture.newCase()), by: .requester)
-        try act(.assignToMe, by: .owner)
-        try act(.requestInfo(question: "Which lamp?"), by: .owner)
-        try act(.comment(CaseMessage(text: "The red one.")), by: .requester, after: 9_000)
-        try act(.update(FieldUpdate(priority: .high)), by: .owner)
+        try act(.assignToMe, by: .assignee)
+        try act(.requestInfo(question: "Which lamp?"), by: .assignee)
+        try act(.reply(CaseMessage(text: "The red one.")), by: .requester, after: 9_000)
+        try act(.update(FieldUpdate(priority: .high)), by: .assignee)
         // Staff have had the case for three steps of ten seconds.
         #expect(left(.solution) == 3_000 - 30)
     }
@@ -94,13 +94,13 @@ import Testing
     /// never gets the same mark twice.
     @Test mutating func pausingKeepsNearAndLateMarks() throws {
         try act(.create(Fixture.newCase()), by: .requester)
-        try act(.assignToMe, by: .owner)
-        try act(.serviceLevel(.solution), by: .system, after: 3_990)
+        try act(.assignToMe, by: .assignee)
+        try act(.sla(.solution), by: .system, after: 3_990)
         for (worked, stage) in [(Int64(500), ServiceClock.Stage.near), (1_000, .late)] {
-            if stage == .late { try act(.serviceLevel(.solution), by: .system, after: 500) }
-            try act(.requestInfo(question: "Which one?"), by: .owner, after: worked)
+            if stage == .late { try act(.sla(.solution), by: .system, after: 500) }
+            try act(.requestInfo(question: "Which one?"), by: .assignee, after: worked)
             #expect(left(.solution) == nil && record?.timers.map(\.kind) == [.noReply])
-            try act(.comment(CaseMessage(text: "That one.")), by: .requester, after: 90_000)
+            try act(.reply(CaseMessage(text: "That one.")), by: .requester, after: 90_000)
             #expect(record?.solutionClock?.stage == stage)
             #expect(record?.timers.contains { $0.kind == .solution } == (stage == .near))
         }
@@ -109,33 +109,34 @@ import Testing
     /// If the deadline has already passed, the case skips the `near` mark and is marked `late`.
     @Test mutating func missedDeadlineSkipsTheNearMark() throws {
         try act(.create(Fixture.newCase()), by: .requester)
-        try act(.assignToMe, by: .owner)
-        try act(.requestInfo(question: "Which one?"), by: .owner, after: 6_000)
-        try act(.comment(CaseMessage(text: "That one.")), by: .requester)
-        try act(.serviceLevel(.solution), by: .system, after: 0)
+        try act(.assignToMe, by: .assignee)
+        try act(.requestInfo(question: "Which one?"), by: .assignee, after: 6_000)
+        try act(.reply(CaseMessage(text: "That one.")), by: .requester)
+        try act(.sla(.solution), by: .system, after: 0)
         #expect(record?.solutionClock?.stage == .late)
     }
 
     /// The statistics count each deadline once: when it is met, or when it is marked as late.
     @Test mutating func statisticsCountEachDeadlineOnce() throws {
         try act(.create(Fixture.newCase()), by: .requester)
-        try act(.assignToMe, by: .owner)
+        try act(.assignToMe, by: .assignee)
         var (counts, sum): ([[UInt64]], CaseStatistics) = ([], CaseStatistics())
         for (action, who, seconds) in [
-            (CaseAction.serviceLevel(.answer), Fixture.Who.system, Int64(800)),
-            (.serviceLevel(.answer), .system, 200), (.requestInfo(question: "Which?"), .owner, 10),
-            (.comment(CaseMessage(text: "That.")), .requester, 10),
-            (.proposeSolution(note: "fuse", message: "A fuse."), .owner, 10),
-            (.rejectSolution(reason: "No."), .requester, 10), (.close(notes: "spam"), .owner, 10),
+            (CaseAction.sla(.answer), Fixture.Who.system, Int64(800)),
+            (.sla(.answer), .system, 200), (.requestInfo(question: "Which?"), .assignee, 10),
+            (.reply(CaseMessage(text: "That.")), .requester, 10),
+            (.resolve(note: "fuse", message: "A fuse."), .assignee, 10),
+            (.rejectSolution(reason: "No."), .requester, 10),
+            (.close(notes: "spam"), .assignee, 10),
         ] {
             let before = record
             now = now + .seconds(seconds)
             let command = Fixture.command(action, by: who)
-            let facts = ShardFacts(service: [Fixture.queue.id: Self.service])
+            let facts = ShardContext(service: [Fixture.queue.id: Self.service])
             let step = try CaseMachine.step(before, command, at: now, facts: facts).get()
             record = step.record
             for more in step.statistics(after: before).values { sum.add(more) }
-            counts.append([sum.promised, sum.inTime])
+            counts.append([sum.slaTargets, sum.slaMet])
         }
         // Each pair is [targets counted, targets met] after one action above. The second action
         // marks the first response as missed. `proposeSolution` meets two targets: the next response
@@ -146,19 +147,19 @@ import Testing
     /// The statistics record which deadlines were met, and by whom.
     @Test mutating func statisticsCountMetDeadlines() throws {
         try act(.create(Fixture.newCase()), by: .requester)
-        try act(.assignToMe, by: .owner)
+        try act(.assignToMe, by: .assignee)
         for (time, inTime) in [(Int64(10), UInt64(1)), (3_000, 0)] {
-            try act(.comment(CaseMessage(text: "And?")), by: .requester)
+            try act(.reply(CaseMessage(text: "And?")), by: .requester)
             let before = record
             now = now + .seconds(time)
-            let command = Fixture.command(.comment(CaseMessage(text: "Soon.")), by: .owner)
-            let facts = ShardFacts(service: [Fixture.queue.id: Self.service])
+            let command = Fixture.command(.reply(CaseMessage(text: "Soon.")), by: .assignee)
+            let facts = ShardContext(service: [Fixture.queue.id: Self.service])
             let step = try CaseMachine.step(before, command, at: now, facts: facts).get()
             record = step.record
-            let statistics = step.statistics(after: before).filter { $0.value.promised > 0 }
+            let statistics = step.statistics(after: before).filter { $0.value.slaTargets > 0 }
             #expect(
-                statistics.values.map(\.promised) == [1]
-                    && statistics.values.map(\.inTime) == [inTime]
+                statistics.values.map(\.slaTargets) == [1]
+                    && statistics.values.map(\.slaMet) == [inTime]
             )
             #expect(statistics.keys.first?.agent == command.actor.id)
         }

@@ -5,7 +5,7 @@ import Testing
 
 @Suite(.short) struct SpamTests {
     private static let flagged = Spam(reason: .trigger, source: "Spam filter")
-    private static let facts = ShardFacts(service: [
+    private static let facts = ShardContext(service: [
         Fixture.queue.id: QueueService(levels: [
             ServiceLevel(.firstResponse, nil, within: .seconds(3_600))
         ])
@@ -16,8 +16,8 @@ import Testing
         (new.spam, new.acknowledgement, new.assistantLimit) = (Self.flagged, "Thanks", .seconds(60))
         new.priority = .urgent
         change(&new)
-        var command = Fixture.command(.create(new), by: new.asOwner ? .agent : .thirdParty)
-        command.mail = MailFacts(domain: "example.com")
+        var command = Fixture.command(.create(new), by: new.assignToMe ? .agent : .thirdParty)
+        command.mail = MailContext(domain: "example.com")
         return try CaseMachine.step(
             nil,
             command,
@@ -35,14 +35,14 @@ import Testing
         CaseMachine.step(record, Fixture.command(.restore, by: who), at: at, facts: Self.facts)
     }
 
-    @Test func spamBeginsInTheTrashWithoutEmailOwnerOrDeadline() throws {
+    @Test func spamBeginsInTheTrashWithoutEmailAssigneeOrDeadline() throws {
         let call = CallReport(id: "c1", event: .newCall, at: Fixture.now)
         let steps = [
             try create(), try create { $0.chatWidget = "shop" }, try create { $0.call = call },
         ]
         for step in steps {
             #expect(step.audit.after.status == .deleted && step.record.spam == Self.flagged)
-            #expect(step.record.owner == nil && step.record.ringsUntil == nil)
+            #expect(step.record.assignee == nil && step.record.ringsUntil == nil)
             #expect(!step.events.contains { if case .commentAdded = $0 { true } else { false } })
             #expect(step.record.timers == [CaseTimer(at: Fixture.now + .days(30), kind: .erase)])
         }
@@ -53,7 +53,7 @@ import Testing
             $0.spam = Spam(reason: .suspended, source: "shop")
             $0.firstMessage.text = String(repeating: "a", count: 130 << 10)
         }.record
-        #expect(record.status == .deleted && record.timers.isEmpty && record.owner == nil)
+        #expect(record.status == .deleted && record.timers.isEmpty && record.assignee == nil)
         #expect(record.suspendedSize == 3 && record.tags.contains("suspended"))
         let later = Fixture.now + .days(400)
         func step(_ action: CaseAction, by who: Fixture.Who, on record: CaseRecord) -> CaseRecord? {
@@ -74,7 +74,7 @@ import Testing
     }
 
     @Test func aCaseThatSomebodyWorksOnIsNoSpam() throws {
-        let record = try create { ($0.asOwner, $0.assistantLimit) = (true, nil) }.record
+        let record = try create { ($0.assignToMe, $0.assistantLimit) = (true, nil) }.record
         #expect(record.status == .open && record.spam == nil)
     }
 
@@ -85,7 +85,9 @@ import Testing
         #expect(step.record.slaDueAt == later + .seconds(3_600) && step.record.queuedAt == later)
     }
 
-    @Test(arguments: [(CaseStatus.new, Fixture.Who.agent), (.assigned, .owner), (.open, .owner)])
+    @Test(arguments: [
+        (CaseStatus.new, Fixture.Who.agent), (.assigned, .assignee), (.open, .assignee),
+    ])
     func onlyTheAgentWhoMarkedACaseUndoesThatAndForTenMinutes(
         status: CaseStatus,
         who: Fixture.Who
@@ -96,9 +98,11 @@ import Testing
         #expect(!CaseMachine.maySee(who.actor, marked))
         let (last, late) = (Fixture.now + .seconds(599), Fixture.now + .seconds(600))
         #expect(restore(marked, by: who, at: late).refusal == .notFound)
-        #expect(restore(marked, by: who == .agent ? .owner : .agent, at: last).refusal == .notFound)
+        #expect(
+            restore(marked, by: who == .agent ? .assignee : .agent, at: last).refusal == .notFound
+        )
         let back = try restore(marked, by: who, at: last).get().record
-        #expect(back.status == status && back.spam == nil && back.owner == before.owner)
+        #expect(back.status == status && back.spam == nil && back.assignee == before.assignee)
         #expect(back.waitsSince == before.createdAt, "the SLA gains no time")
     }
 

@@ -18,33 +18,34 @@ import Testing
     }
 
     @Test func anAnswerStopsTheTimerAndANewResolveRestartsIt() {
-        let word = CaseAction.comment(CaseMessage(text: "still dark"))
+        let word = CaseAction.reply(CaseMessage(text: "still dark"))
         let back = Fixture.result(Fixture.record(.resolved), word, by: .requester).value?.record
-        #expect(back?.status == .open && back?.dueAt == nil && back?.resolvedAt == nil)
+        #expect(back?.status == .open && back?.nextTimerAt == nil && back?.resolvedAt == nil)
         #expect(back?.reopenCount == 0)
         let later = Fixture.now + .days(1)
-        let solve = CaseAction.proposeSolution(note: "n", message: "m")
-        let again = Fixture.result(back, solve, by: .owner, at: later).value?.record
+        let solve = CaseAction.resolve(note: "n", message: "m")
+        let again = Fixture.result(back, solve, by: .assignee, at: later).value?.record
         #expect(again?.reopenCount == 1)
-        #expect(again?.resolvedAt == later && again?.dueAt == later + .days(7))
-        let note = Fixture.result(again, .note("x"), by: .owner, at: later + .days(1)).value?.record
-        #expect(note?.dueAt == again?.dueAt)
+        #expect(again?.resolvedAt == later && again?.nextTimerAt == later + .days(7))
+        let note = Fixture.result(again, .note("x"), by: .assignee, at: later + .days(1)).value?
+            .record
+        #expect(note?.nextTimerAt == again?.nextTimerAt)
     }
 
     @Test func parkedResumesWhenTheTimeHasCome() {
         var record = Fixture.record(.parked)
-        record.dueAt = Fixture.now + TimeSpan(milliseconds: 1)
+        record.nextTimerAt = Fixture.now + TimeSpan(milliseconds: 1)
         #expect(
             Fixture.result(record, .resume, by: .system).refusal
                 == .notDue(dueAt: Fixture.now + TimeSpan(milliseconds: 1))
         )
-        record.dueAt = nil
+        record.nextTimerAt = nil
         #expect(
             Fixture.result(record, .resume, by: .system).refusal == .notDue(dueAt: .distantFuture)
         )
         let past = CaseAction.park(reason: "r", until: Fixture.now)
         #expect(
-            Fixture.result(Fixture.record(.open), past, by: .owner).refusal
+            Fixture.result(Fixture.record(.open), past, by: .assignee).refusal
                 == .invalid(field: "until", reason: "not in the future")
         )
     }
@@ -69,7 +70,7 @@ import Testing
         )
         let record = step.record
         #expect(record.isErased && record.status == .deleted && record.title == "")
-        #expect(record.tags == [] && record.requester == Requester(principal: PrincipalID("")))
+        #expect(record.tags == [] && record.requester == Requester(identity: UserID("")))
         #expect(step.events.first == .erased(reason: "asked for"))
         #expect(step.audit.actor == Fixture.Who.supervisor.actor.id && step.audit.at == Fixture.now)
         #expect(record.timers.map(\.kind) == [.forget])
@@ -143,11 +144,11 @@ import Testing
     }
 
     @Test func firstStaffCommentSetsFirstResponseTime() {
-        let word = CaseAction.comment(CaseMessage(text: "hello"))
-        let first = Fixture.result(Fixture.record(.assigned), word, by: .owner).value?.record
+        let word = CaseAction.reply(CaseMessage(text: "hello"))
+        let first = Fixture.result(Fixture.record(.assigned), word, by: .assignee).value?.record
         #expect(first?.status == .open && first?.firstResponseAt == Fixture.now)
         let later = Fixture.now + .seconds(9)
-        let second = Fixture.result(first, word, by: .owner, at: later).value?.record
+        let second = Fixture.result(first, word, by: .assignee, at: later).value?.record
         #expect(second?.firstResponseAt == Fixture.now)
     }
 }

@@ -4,11 +4,11 @@
 /// The actors are:
 /// - R: the requester.
 /// - A: an agent of the team.
-/// - O: the owner, if an agent.
-/// - B: the owner, if a supervisor.
+/// - O: the assignee, if an agent.
+/// - B: the assignee, if a supervisor.
 /// - S: another supervisor.
 /// - AI: an AI agent of the queue.
-/// - AIO: the owner, if an AI agent.
+/// - AIO: the assignee, if an AI agent.
 /// - AI2: another AI agent, when an AI agent owns the case.
 /// - REV: a reviewer of the team.
 /// - I: an integration of the team. Only `movesOfIntegration` lists it.
@@ -23,9 +23,9 @@
 /// an unseen reply. `report-call` is tested with a colleague's answer.
 /// `undo-merge` is tested on merged cases, and `receive-merge` with a customer who waits.
 ///
-/// `assign` by an agent is a `transfer-to-agent`, and on a case that has an owner it is a `reassign`.
+/// `assign` by an agent is a `transfer-to-agent`, and on a case that has an assignee it is a `reassign`.
 ///
-/// The actions on a scheduled reply are tested with one that is due, or with a draft if there is no owner.
+/// The actions on a scheduled reply are tested with one that is due, or with a draft if there is no assignee.
 ///
 /// Anything not listed is refused. Other requesters, agents of other teams, AI agents of other
 /// queues and admins are always refused.
@@ -38,10 +38,10 @@ enum GoldenPage {
           transfer-to-queue   A>new S>new
           reassign            S>assigned
           close               R>closed A>closed S>closed
-          propose-solution    A>resolved S>resolved
+          resolve    A>resolved S>resolved
           park                A>parked S>parked
           request-info        A>pending S>pending
-          wait-for-external   A>pending S>pending
+          wait-on-third-party   A>pending S>pending
           transfer-to-agent   A>assigned S>assigned
           delete              A>deleted S>deleted
           mark-spam           A>deleted S>deleted
@@ -56,10 +56,10 @@ enum GoldenPage {
           remove-tag          staff=
           link                staff=
           attach-interaction  staff=
-          call-for-help       SYS=
+          supervisor-alert       SYS=
           helped              S=
           follow-queue        SYS=
-          take-back           A>open S>open
+          undo-transfer           A>open S>open
           email-replies       SYS=
           delivered           SYS=
           service-level       SYS=
@@ -72,8 +72,8 @@ enum GoldenPage {
           merge               A>closed S>closed
           receive-merge       A= S=
           unlink-merge        A= S= SYS=
-          schedule-reply      A>open S>open
-          cancel-scheduled-reply A= S=
+          send-later      A>open S>open
+          cancel-send A= S=
 
         escalated
           assign              S>assigned SYS>assigned
@@ -81,10 +81,10 @@ enum GoldenPage {
           transfer-to-queue   A>new S>new
           reassign            S>assigned
           close               R>closed A>closed S>closed
-          propose-solution    A>resolved S>resolved
+          resolve    A>resolved S>resolved
           park                A>parked S>parked
           request-info        A>pending S>pending
-          wait-for-external   A>pending S>pending
+          wait-on-third-party   A>pending S>pending
           transfer-to-agent   A>assigned S>assigned
           delete              S>deleted
           mark-spam           A>deleted S>deleted
@@ -99,7 +99,7 @@ enum GoldenPage {
           remove-tag          staff=
           link                staff=
           attach-interaction  staff=
-          call-for-help       SYS=
+          supervisor-alert       SYS=
           helped              S=
           follow-queue        SYS=
           email-replies       SYS=
@@ -114,17 +114,17 @@ enum GoldenPage {
           merge               A>closed S>closed
           receive-merge       A= S=
           unlink-merge        A= S= SYS=
-          schedule-reply      A>open S>open
-          cancel-scheduled-reply A= S=
+          send-later      A>open S>open
+          cancel-send A= S=
 
         assigned
           assign-to-me        A>open O>open B>open S>open
           accept              O>open B>open
           decline             O>new B>new SYS>new
-          propose-solution    A>resolved O>resolved B>resolved S>resolved
+          resolve    A>resolved O>resolved B>resolved S>resolved
           park                A>parked O>parked B>parked S>parked
           request-info        A>pending O>pending B>pending S>pending
-          wait-for-external   A>pending O>pending B>pending S>pending
+          wait-on-third-party   A>pending O>pending B>pending S>pending
           escalate            A>escalated O>escalated B>escalated S>escalated AIO>escalated
           transfer-to-queue   A>new O>new B>new S>new
           transfer-to-agent   A>assigned O>assigned B>assigned S>assigned
@@ -144,7 +144,7 @@ enum GoldenPage {
           remove-tag          staff=
           link                staff=
           attach-interaction  staff=
-          call-for-help       SYS=
+          supervisor-alert       SYS=
           helped              S= B=
           follow-queue        SYS=
           email-replies       SYS=
@@ -159,9 +159,9 @@ enum GoldenPage {
           merge               A>closed O>closed B>closed S>closed
           receive-merge       A= O= B= S=
           unlink-merge        A= O= B= S= SYS=
-          schedule-reply      A>open O>open B>open S>open
-          send-scheduled-reply A= O= B= S= SYS=
-          cancel-scheduled-reply A= O= B= S=
+          send-later      A>open O>open B>open S>open
+          send-now A= O= B= S= SYS=
+          cancel-send A= O= B= S=
           hold-reply          SYS=
 
         open
@@ -169,8 +169,8 @@ enum GoldenPage {
           escalate            O>escalated B>escalated S>escalated AIO>escalated
           park                A>parked O>parked B>parked S>parked
           request-info        A>pending O>pending B>pending S>pending
-          wait-for-external   A>pending O>pending B>pending S>pending
-          propose-solution    A>resolved O>resolved B>resolved S>resolved
+          wait-on-third-party   A>pending O>pending B>pending S>pending
+          resolve    A>resolved O>resolved B>resolved S>resolved
           transfer-to-queue   O>new B>new S>new
           transfer-to-agent   O>assigned B>assigned S>assigned
           reassign            B>assigned S>assigned
@@ -189,7 +189,7 @@ enum GoldenPage {
           remove-tag          staff=
           link                staff=
           attach-interaction  staff=
-          call-for-help       SYS=
+          supervisor-alert       SYS=
           helped              S= B=
           follow-queue        SYS=
           email-replies       SYS=
@@ -204,19 +204,19 @@ enum GoldenPage {
           merge               A>closed O>closed B>closed S>closed
           receive-merge       A= O= B= S=
           unlink-merge        A= O= B= S= SYS=
-          schedule-reply      A= O= B= S=
-          send-scheduled-reply A= O= B= S= SYS=
-          cancel-scheduled-reply A= O= B= S=
+          send-later      A= O= B= S=
+          send-now A= O= B= S= SYS=
+          cancel-send A= O= B= S=
           hold-reply          SYS=
 
         parked
           assign-to-me        A>open S>open
           escalate            O>escalated B>escalated S>escalated AIO>escalated
           request-info        A>pending O>pending B>pending S>pending
-          wait-for-external   A>pending O>pending B>pending S>pending
+          wait-on-third-party   A>pending O>pending B>pending S>pending
           resume              A>open O>open B>open S>open SYS>open
           no-answer           SYS>open
-          propose-solution    A>resolved O>resolved B>resolved S>resolved
+          resolve    A>resolved O>resolved B>resolved S>resolved
           transfer-to-queue   O>new B>new S>new
           transfer-to-agent   O>assigned B>assigned S>assigned
           reassign            B>assigned S>assigned
@@ -234,7 +234,7 @@ enum GoldenPage {
           remove-tag          staff=
           link                staff=
           attach-interaction  staff=
-          call-for-help       SYS=
+          supervisor-alert       SYS=
           helped              S= B=
           follow-queue        SYS=
           email-replies       SYS=
@@ -249,9 +249,9 @@ enum GoldenPage {
           merge               A>closed O>closed B>closed S>closed
           receive-merge       A>open O>open B>open S>open
           unlink-merge        A= O= B= S= SYS=
-          schedule-reply      A= O= B= S=
-          send-scheduled-reply A= O= B= S= SYS=
-          cancel-scheduled-reply A= O= B= S=
+          send-later      A= O= B= S=
+          send-now A= O= B= S= SYS=
+          cancel-send A= O= B= S=
           hold-reply          SYS>open
 
         pending
@@ -261,7 +261,7 @@ enum GoldenPage {
           resume              A>open O>open B>open S>open AIO>open
           remind              SYS=
           no-answer           SYS>open
-          propose-solution    A>resolved O>resolved B>resolved S>resolved
+          resolve    A>resolved O>resolved B>resolved S>resolved
           transfer-to-queue   O>new B>new S>new
           transfer-to-agent   O>assigned B>assigned S>assigned
           reassign            B>assigned S>assigned
@@ -279,7 +279,7 @@ enum GoldenPage {
           remove-tag          staff=
           link                staff=
           attach-interaction  staff=
-          call-for-help       SYS=
+          supervisor-alert       SYS=
           helped              S= B=
           follow-queue        SYS=
           email-replies       SYS=
@@ -294,16 +294,16 @@ enum GoldenPage {
           merge               A>closed O>closed B>closed S>closed
           receive-merge       A>open O>open B>open S>open
           unlink-merge        A= O= B= S= SYS=
-          schedule-reply      A= O= B= S=
-          send-scheduled-reply A= O= B= S= SYS=
-          cancel-scheduled-reply A= O= B= S=
+          send-later      A= O= B= S=
+          send-now A= O= B= S= SYS=
+          cancel-send A= O= B= S=
           hold-reply          SYS>open
 
         resolved
           assign-to-me        A>open S>open
           accept-solution     R>closed
           reject-solution     R>open
-          submit-survey       R=
+          rate       R=
           reopen              A>open O>open B>open S>open
           reassign            B= S=
           close-by-timer      SYS>closed
@@ -331,14 +331,14 @@ enum GoldenPage {
           merge               A>closed O>closed B>closed S>closed
           receive-merge       A>open O>open B>open S>open
           unlink-merge        A= O= B= S= SYS=
-          schedule-reply      A= O= B= S=
-          send-scheduled-reply A= O= B= S= SYS=
-          cancel-scheduled-reply A= O= B= S=
+          send-later      A= O= B= S=
+          send-now A= O= B= S= SYS=
+          cancel-send A= O= B= S=
           hold-reply          SYS>open
 
         closed
           archive             SYS>archived
-          submit-survey       R=
+          rate       R=
           mark-read           A= O= B= S=
           automatic-reply     IN= C=
           link                SYS= IN= C=
@@ -355,7 +355,7 @@ enum GoldenPage {
           unlink-merge        A= O= B= S= SYS=
 
         archived
-          submit-survey       R=
+          rate       R=
           mark-read           A= O= B= S=
           automatic-reply     IN= C=
           link                SYS= IN= C=
@@ -380,11 +380,11 @@ enum GoldenPage {
           delivery-failed     SYS= IN= C=
         """
 
-    /// The expected transitions that differ from `moves` if the case's owner was removed from the
+    /// The expected transitions that differ from `moves` if the case's assignee was removed from the
     /// directory.
-    static let movesWithOwnerGone = """
+    static let movesWithAssigneeGone = """
         new
-          take-back           A>new S>new
+          undo-transfer           A>new S>new
 
         assigned
           accept              O>new B>new
@@ -430,12 +430,12 @@ enum GoldenPage {
           assign-to-me        S>open
           transfer-to-queue   S>new
           close               R>closed S>closed
-          propose-solution    S>resolved
+          resolve    S>resolved
           park                S>parked
           request-info        S>pending
-          wait-for-external   S>pending
+          wait-on-third-party   S>pending
           transfer-to-agent   S>assigned
-          cancel-scheduled-reply S=
+          cancel-send S=
           comment             R= S>open IN= C=
           mark-spam           S>deleted
           merge               S>closed
@@ -444,7 +444,7 @@ enum GoldenPage {
           forward             S=
           mark-sender         S=
           report-call         IN= C=
-          schedule-reply      S>open
+          send-later      S>open
         """
 
     /// Overrides of the `moves` table if neither the reply nor the queue asks to keep the case open.
@@ -536,11 +536,11 @@ enum GoldenPage {
     }()
 
     /// The requester's actions that are also allowed through the link in a mail.
-    static let openToLink = "comment accept-solution reject-solution close submit-survey"
+    static let openToLink = "comment accept-solution reject-solution close rate"
 
     /// The roles that may create a case, and the status of the new case.
     static let creations = """
         create           requester>new agent>new supervisor>new ai-agent>new intake>new integration>new
-        create-as-owner  agent>open supervisor>open
+        create-assigned  agent>open supervisor>open
         """
 }

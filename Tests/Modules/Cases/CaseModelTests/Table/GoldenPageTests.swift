@@ -4,17 +4,17 @@ import TestTraits
 import Testing
 
 /// Goal: `CaseMachine` allows exactly the transitions listed in `GoldenPage`.
-/// Method: try every combination of status, action, actor and kind of owner. Unlisted combinations
+/// Method: try every combination of status, action, actor and kind of assignee. Unlisted combinations
 /// must be refused.
 @Suite(.short) struct GoldenPageTests {
     @Test func transitionsMatchTheTable() {
         compare(page(GoldenPage.moves)) { _ in }
     }
 
-    @Test func transitionsWhenTheOwnerIsGone() {
+    @Test func transitionsWhenTheAssigneeIsGone() {
         var expected = page(GoldenPage.moves)
-        for (key, moves) in page(GoldenPage.movesWithOwnerGone) { expected[key] = moves }
-        compare(expected, facts: ShardFacts(ownerIsGone: true)) { _ in }
+        for (key, moves) in page(GoldenPage.movesWithAssigneeGone) { expected[key] = moves }
+        compare(expected, facts: ShardContext(assigneeIsGone: true)) { _ in }
     }
 
     @Test func transitionsWhenEscalatedToASupervisor() {
@@ -30,7 +30,7 @@ import Testing
     }
 
     @Test func transitionsWhenTheQueueKeepsCasesOpen() {
-        let facts = ShardFacts(service: [Fixture.queue.id: QueueService(keepsOpen: true)])
+        let facts = ShardContext(service: [Fixture.queue.id: QueueService(keepsOpen: true)])
         compare(page(GoldenPage.moves), facts: facts) { $0.setsPending = true }
     }
 
@@ -62,7 +62,7 @@ import Testing
             .integration,
         ]
         #expect(Set(makers.map(\.actor.role)) == Set(Role.allCases))
-        for name in [ActionName.create, .createAsOwner] {
+        for name in [ActionName.create, .createAssigned] {
             for who in makers {
                 let result = Fixture.result(nil, Fixture.action(name, by: who), by: who)
                 let status = result.value?.record.status
@@ -115,15 +115,19 @@ import Testing
 
     // MARK: - Comparing
 
-    /// Returns whether the actor `who` can exist for this case. For example, `.owner` exists only
+    /// Returns whether the actor `who` can exist for this case. For example, `.assignee` exists only
     /// if a human agent owns the case.
-    private func exists(_ who: Fixture.Who, in record: CaseRecord, owner: Fixture.Owner) -> Bool {
+    private func exists(
+        _ who: Fixture.Who,
+        in record: CaseRecord,
+        assignee: Fixture.Assignee
+    ) -> Bool {
         switch who {
-        case .owner: record.owner != nil && owner == .agent
-        case .ownerSupervisor: record.owner != nil && owner == .supervisor
-        case .ownerAI: record.owner != nil && owner == .ai
-        case .otherAI: record.owner != nil && owner == .ai
-        case .ai: record.owner == nil || owner != .ai
+        case .assignee: record.assignee != nil && assignee == .agent
+        case .assigneeSupervisor: record.assignee != nil && assignee == .supervisor
+        case .assigneeAI: record.assignee != nil && assignee == .ai
+        case .otherAI: record.assignee != nil && assignee == .ai
+        case .ai: record.assignee == nil || assignee != .ai
         case .awaitedParty: record.status == .pending
         default: true
         }
@@ -131,7 +135,7 @@ import Testing
 
     private func compare(
         _ expected: [Key: [Fixture.Who: CaseStatus]],
-        facts: ShardFacts = ShardFacts(),
+        facts: ShardContext = ShardContext(),
         target: EscalationTarget? = nil,
         _ adjust: (inout CaseCommand) -> Void
     ) {
@@ -152,17 +156,17 @@ import Testing
         var compared = 0
         var allowed = 0
         for status in CaseStatus.allCases {
-            for owner in Fixture.Owner.allCases {
-                var plain = Fixture.record(status, owner: owner)
+            for assignee in Fixture.Assignee.allCases {
+                var plain = Fixture.record(status, assignee: assignee)
                 if let target { plain.escalation?.target = target }
-                for who in Fixture.Who.allCases where exists(who, in: plain, owner: owner) {
-                    for name in ActionName.allCases where name != .create && name != .createAsOwner
+                for who in Fixture.Who.allCases where exists(who, in: plain, assignee: assignee) {
+                    for name in ActionName.allCases where name != .create && name != .createAssigned
                     {
                         var record =
                             switch name {
                             case .emailReplies: plain.withUnseenReply
                             case .remind where status == .pending: plain.waitedInVain
-                            case .noAnswer where [.open, .parked, .pending].contains(status):
+                            case .noReply where [.open, .parked, .pending].contains(status):
                                 plain.waitedInVain
                             default: plain
                             }
@@ -172,28 +176,28 @@ import Testing
                         if name == .unlinkMerge {
                             record.mergeSources = [MergeSource(id: Fixture.otherID, version: 1)]
                         }
-                        if [.sendScheduledReply, .cancelScheduledReply, .holdReply].contains(name) {
+                        if [.sendNow, .cancelSend, .holdReply].contains(name) {
                             record.schedule = ReplySchedule(
                                 entry: 1,
-                                author: Fixture.Who.owner.actor.id,
+                                author: Fixture.Who.assignee.actor.id,
                                 role: .agent,
                                 sendAt: Fixture.now,
-                                holdReason: status.hasOwner ? nil : .newOwner
+                                holdReason: status.hasAssignee ? nil : .newAssignee
                             )
                         }
-                        if name == .helped {
+                        if name == .dismissAlert {
                             record.alerts = [
                                 SupervisorAlertRecord(reason: .urgent, since: Fixture.now)
                             ]
                         }
-                        if name == .takeBack, who == .agent || who == .supervisor {
+                        if name == .undoTransfer, who == .agent || who == .supervisor {
                             let open = Fixture.record(.open)
                             record.moved = QueueMove(of: open, by: who.actor.id, at: Fixture.now)
                         }
                         var command = Fixture.command(Fixture.action(name, by: who), by: who)
-                        if let owner = record.owner, name == .assignToMe {
-                            let absent = OwnerFacts(id: owner, isThere: false)
-                            command.assignment = AssignmentFacts(owner: absent)
+                        if let assignee = record.assignee, name == .assignToMe {
+                            let absent = AssigneeInfo(id: assignee, isThere: false)
+                            command.assignment = AssignmentContext(assignee: absent)
                         }
                         adjust(&command)
                         let result = CaseMachine.step(
@@ -207,16 +211,16 @@ import Testing
                         var meant = name
                         if name == .assign, who.actor.role == .agent {
                             meant = .transferToAgent
-                        } else if name == .assign, record.owner != nil {
+                        } else if name == .assign, record.assignee != nil {
                             meant = .reassign
                         }
                         let key = Key(status: status, action: meant)
-                        var row = (owner == .ai ? ownedByAI[key] : nil) ?? expected[key]
+                        var row = (assignee == .ai ? ownedByAI[key] : nil) ?? expected[key]
                         if who == .integration { row = ofIntegration[key] }
                         let wanted = who == .link ? open[name].flatMap { row?[$0] } : row?[who]
                         #expect(
                             reached == wanted,
-                            "\(status) \(name.label) by \(who), owned by \(owner): \(result)"
+                            "\(status) \(name.label) by \(who), owned by \(assignee): \(result)"
                         )
                         compared += 1
                         allowed += reached == nil ? 0 : 1

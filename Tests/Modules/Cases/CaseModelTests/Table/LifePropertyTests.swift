@@ -58,8 +58,8 @@ private struct Life {
     /// The case's version after its last change, ignoring bookkeeping such as delivery reports.
     /// Commands that expect an older version must be refused.
     var lastChange: UInt64 = 0
-    var ownerGone = false
-    /// Whether the case's next owner has been removed from the directory.
+    var assigneeGone = false
+    /// Whether the case's next assignee has been removed from the directory.
     var candidateGone = false
 
     /// The actions that need a guest's chat, which no life here has. `LiveChatTests` has them.
@@ -77,7 +77,7 @@ private struct Life {
             let chance = values.below(4) == 0 ? record.flatMap(rareChance) : nil
             now = chance?.at ?? now + TimeSpan(milliseconds: Int64(values.below(36_000_000)))
             if record == nil || record?.isErased == true || values.below(90) == 0 { startAnew() }
-            ownerGone = values.below(8) == 0
+            assigneeGone = values.below(8) == 0
             candidateGone = values.below(8) == 0
             // Bias the random choice of actor towards the system, because many actions are
             // available only to the system. For a resolved case, favour the requester, who accepts
@@ -95,7 +95,7 @@ private struct Life {
             command.reopenWindow = values.pick([.days(7), .days(1), .seconds(10)])
             command.setsPending = values.below(4) == 0
             if values.below(6) == 0 {
-                command.mail = MailFacts(domain: "example.com", incarnation: 1)
+                command.mail = MailContext(domain: "example.com", incarnation: 1)
             }
             if values.below(3) == 0 {
                 let version = record?.version ?? 0
@@ -103,7 +103,7 @@ private struct Life {
             }
             // The command's salt picks the articles, so that they leave the other draws alone.
             if command.salt[0] % 2 == 0 { command.articles = Self.articles(command.salt[1]) }
-            let leading: [ActionName] = [.update, .comment, .proposeSolution]
+            let leading: [ActionName] = [.update, .reply, .resolve]
             if command.salt[2] % 2 == 0, who.actor.role.isStaff,
                 leading.contains(command.action.name)
             {
@@ -119,8 +119,9 @@ private struct Life {
     private static func articles(_ draw: UInt8) -> ArticleUse {
         let article =
             draw % 2 == 0
-            ? ArticleReference(id: "lamp-\(draw % 6)", title: "Lamp") : ArticleReference(id: secret)
-        return ArticleUse(article: article, suggested: [secret], scoring: .pieces)
+            ? ArticleReference(slug: "lamp-\(draw % 6)", title: "Lamp")
+            : ArticleReference(slug: secret)
+        return ArticleUse(article: article, suggested: [secret], scoring: .lexical)
     }
 
     /// The reports' numbers must add up, and agree with the case.
@@ -129,7 +130,7 @@ private struct Life {
         demand(Set(marks).count == marks.count, "a mark twice", step)
         guard record.status != .deleted else { return demand(marks.isEmpty, "marks", step) }
         func has(_ kind: AssistanceMark.Kind) -> Bool { marks.contains(AssistanceMark(kind)) }
-        let isWithAI = record.ownerRole == .aiAgent && record.status.isLive
+        let isWithAI = record.assigneeRole == .aiAgent && record.status.isLive
         let outcomes: [AssistanceMark.Kind] = [.resolved, .handedOver, .ended, .acknowledged]
         let ends = outcomes.count(where: has) + (isWithAI ? 1 : 0)
         let hasTimer = record.timers.contains { $0.kind == .assistant }
@@ -148,19 +149,19 @@ private struct Life {
         _ record: CaseRecord
     ) -> (action: CaseAction, who: Fixture.Who, at: Timestamp)? {
         let mover = Fixture.Who.allCases.first { $0.actor.id == record.moved?.by }
-        if let mover { return (.takeBack, mover, now) }
+        if let mover { return (.undoTransfer, mover, now) }
         if let sendAt = record.replyDueAt, record.version % 4 > 0 {
-            let actions: [ActionName] = [.sendScheduledReply, .holdReply, .cancelScheduledReply]
+            let actions: [ActionName] = [.sendNow, .holdReply, .cancelSend]
             let name = actions[Int(record.version % 4) - 1]
-            let who: Fixture.Who = name == .cancelScheduledReply ? .supervisor : .system
+            let who: Fixture.Who = name == .cancelSend ? .supervisor : .system
             return (Fixture.action(name, by: who), who, max(now, sendAt))
         }
         if let emailAt = record.chat?.emailAt, record.status != .deleted {
             return (.emailReplies, .system, max(now, emailAt))
         }
         if let remindAt = record.noReply?.remindAt { return (.remind, .system, max(now, remindAt)) }
-        if record.noReply != nil, let dueAt = record.dueAt {
-            return (.noAnswer, .system, max(now, dueAt))
+        if record.noReply != nil, let dueAt = record.nextTimerAt {
+            return (.noReply, .system, max(now, dueAt))
         }
         if record.noReply != nil, record.undelivered > 0 {
             return (.delivered(Fixture.report(entry: record.entryCount)), .system, now)
@@ -168,30 +169,30 @@ private struct Life {
         if record.mergedInto != nil, record.status != .deleted {
             return (Fixture.action(.undoMerge, by: .supervisor), .supervisor, now)
         }
-        if record.needsHelpSince != nil { return (.helped, .supervisor, now) }
+        if record.alertedSince != nil { return (.dismissAlert, .supervisor, now) }
         if record.status == .assigned,
-            let owner = Fixture.Who.allCases.first(where: { $0.actor.id == record.owner })
+            let assignee = Fixture.Who.allCases.first(where: { $0.actor.id == record.assignee })
         {
-            return (record.version % 2 == 0 ? .accept : .decline(reason: "Busy."), owner, now)
+            return (record.version % 2 == 0 ? .accept : .decline(reason: "Busy."), assignee, now)
         }
         if record.status == .new, record.version % 3 == 0 {
             return record.priority == .urgent
-                ? (.callForHelp(.urgent), .system, now)
+                ? (.supervisorAlert(.urgent), .system, now)
                 : (.update(FieldUpdate(priority: .urgent)), .supervisor, now)
         }
         if record.isSolutionAnswered {
-            return (.proposeSolution(note: "", message: ""), .supervisor, now)
+            return (.resolve(note: "", message: ""), .supervisor, now)
         }
         if record.status == .resolved {
             let replies: [CaseAction] = [
-                .withdraw, .acceptSolution(words: "Fine."), .comment(CaseMessage(text: "Thanks!")),
+                .withdraw, .acceptSolution(words: "Fine."), .reply(CaseMessage(text: "Thanks!")),
             ]
             if let reply = replies.dropFirst(Int(record.version % 5)).first {
                 return (reply, .requester, now)
             }
         }
         if record.status == .open, record.version % 2 == 0 {
-            return (Fixture.action(.proposeSolution, by: .supervisor), .supervisor, now)
+            return (Fixture.action(.resolve, by: .supervisor), .supervisor, now)
         }
         return record.isUnread ? (.markRead, .supervisor, now) : nil
     }
@@ -203,12 +204,12 @@ private struct Life {
         waits = nil
         lastWord = .zero
         (answersUnderWay, isReplyUnseen) = (0, false)
-        ownerGone = false
+        assigneeGone = false
         candidateGone = false
         nextID = CaseID.next(after: nextID, at: now, in: ShardID(3))
         let who = values.pick([Fixture.Who.requester, .agent, .supervisor, .ai, .thirdParty])
         var new = Fixture.newCase(
-            asOwner: [.agent, .supervisor, .ai].contains(who) && values.flag()
+            asAssignee: [.agent, .supervisor, .ai].contains(who) && values.flag()
         )
         new.tags = ["\(Self.secret)-tag"]
         new.fields = [NamedValue("risk", Self.secret)]
@@ -240,9 +241,9 @@ private struct Life {
         }
     }
 
-    private func facts(_ before: CaseRecord?) -> ShardFacts {
-        ShardFacts(
-            ownerIsGone: ownerGone && (before?.owner ?? before?.moved?.owner) != nil,
+    private func facts(_ before: CaseRecord?) -> ShardContext {
+        ShardContext(
+            assigneeIsGone: assigneeGone && (before?.assignee ?? before?.moved?.assignee) != nil,
             candidateIsGone: candidateGone,
             service: [Fixture.queue.id: Self.service]
         )
@@ -257,36 +258,37 @@ private struct Life {
         let record = step.record
         let action = command.action.name
         let role = command.actor.role
-        // Invariant 1: the status determines whether the case has an owner.
-        demand(!record.status.hasOwner || record.owner != nil, "owner missing", step)
+        // Invariant 1: the status determines whether the case has an assignee.
+        demand(!record.status.hasAssignee || record.assignee != nil, "assignee missing", step)
         let mustBeFree = record.status == .new || record.status == .escalated
-        demand(!mustBeFree || record.owner == nil, "an owner in a queue", step)
+        demand(!mustBeFree || record.assignee == nil, "an assignee in a queue", step)
         // The version and entry counters advance correctly.
         demand(record.version == (before?.version ?? 0) + 1, "version", step)
         let entries = (before?.entryCount ?? 0) + UInt64(step.events.count)
         demand(record.entryCount == entries && !step.events.isEmpty, "entries", step)
-        let changedOwner = record.owner != before?.owner
-        let bumped = record.ownershipVersion != before?.ownershipVersion ?? 0
-        demand(!changedOwner || bumped, "ownership version", step)
-        let isGiven = changedOwner && record.owner != nil
-        demand(!isGiven || !candidateGone, "an owner who is gone", step)
+        let changedAssignee = record.assignee != before?.assignee
+        let bumped = record.assignmentVersion != before?.assignmentVersion ?? 0
+        demand(!changedAssignee || bumped, "ownership version", step)
+        let isGiven = changedAssignee && record.assignee != nil
+        demand(!isGiven || !candidateGone, "an assignee who is gone", step)
         checkCloseTime(step, after: before, command)
         // Invariant 4: a case is never closed or archived before it is due.
         if action == .closeByTimer {
-            demand((before?.dueAt ?? .distantFuture) <= now, "early", step)
+            demand((before?.nextTimerAt ?? .distantFuture) <= now, "early", step)
         }
         if action == .archive, case .archive(let boundary) = command.action {
             let closedAt = before?.closedAt ?? .distantFuture
             demand(closedAt < boundary && boundary <= now, "early", step)
         }
         // Invariant 7: a staff command based on a stale version is never accepted.
-        let isChatLine = action == .comment && before?.isLiveChat == true
+        let isChatLine = action == .reply && before?.isLiveChat == true
         if let expected = command.expectedVersion, role.speaksForCompany, !isChatLine {
             let known = lastChange...(before?.version ?? 0)
             demand(known.contains(expected), "stale", step)
         }
         let isMark = [
-            .delivered, .deliveryFailed, .serviceLevel, .draft, .callForHelp, .helped, .followQueue,
+            .delivered, .deliveryFailed, .sla, .draft, .supervisorAlert, .dismissAlert,
+            .followQueue,
             .review,
             .remind, .markRead, .emailReplies, .reportCall, .unlinkMerge,
         ].contains(action)
@@ -296,7 +298,7 @@ private struct Life {
         // Invariant 11: only these actions are allowed after a case has ended.
         let afterEnd: Set<ActionName> = [
             .split, .review, .redact,
-            .archive, .submitSurvey, .link, .delete, .erase, .automaticReply, .delivered,
+            .archive, .rate, .link, .delete, .erase, .automaticReply, .delivered,
             .deliveryFailed, .markRead, .emailReplies, .reportCall, .undoMerge, .unlinkMerge,
         ]
         if before?.status == .closed || before?.status == .archived {
@@ -316,28 +318,33 @@ private struct Life {
         }
         // A case goes to the person who works on it, unless a person has accepted it.
         let work: Set<ActionName> = [
-            .comment, .scheduleReply, .requestInfo, .park, .waitForExternal, .proposeSolution,
+            .reply, .sendLater, .requestInfo, .park, .waitOnThirdParty, .resolve,
         ]
         if role.isPerson, let before, work.contains(action) {
             let isFree =
-                before.owner == nil || before.status == .assigned || before.ownerRole == .aiAgent
-            demand(record.owner == (isFree ? command.actor.id : before.owner), "the owner", step)
+                before.assignee == nil || before.status == .assigned
+                || before.assigneeRole == .aiAgent
+            demand(
+                record.assignee == (isFree ? command.actor.id : before.assignee),
+                "the assignee",
+                step
+            )
         }
-        // A scheduled reply outlasts neither its owner nor another message.
+        // A scheduled reply outlasts neither its assignee nor another message.
         if before?.awaitsSendTime == true, record.awaitsSendTime {
-            let isAnswered = action == .comment && role != .integration
-            demand(!changedOwner && !hasEnded && !isAnswered, "a reply still waits", step)
+            let isAnswered = action == .reply && role != .integration
+            demand(!changedAssignee && !hasEnded && !isAnswered, "a reply still waits", step)
         }
         // An integration's reply is no answer.
-        if role == .integration, action == .comment, let before {
+        if role == .integration, action == .reply, let before {
             let isSame = record.status == before.status && record.answers == before.answers
             demand(
-                isSame && !changedOwner && record.waitsSince == before.waitsSince,
+                isSame && !changedAssignee && record.waitsSince == before.waitsSince,
                 "no answer",
                 step
             )
         }
-        demand(record.ownerRole != .integration, "an integration as the owner", step)
+        demand(record.assigneeRole != .integration, "an integration as the assignee", step)
         // Invariant 8: staff-only content never reaches the requester.
         checkSilence(step)
         checkAssistance(step, after: before)
@@ -378,7 +385,7 @@ private struct Life {
         }
         let due = waits.map { max($0.since, lastWord) + $0.window }
         demand(
-            step.record.dueAt
+            step.record.nextTimerAt
                 == (answersUnderWay > 0 || isReplyUnseen || step.record.awaitsSendTime ? nil : due),
             "the 7 days",
             step
@@ -436,14 +443,14 @@ private struct Life {
     private mutating func randomAction(by who: Fixture.Who) -> CaseAction {
         let secret = Self.secret
         let names = ActionName.allCases.filter {
-            $0 != .create && $0 != .createAsOwner && !Self.ofVisitors.contains($0)
+            $0 != .create && $0 != .createAssigned && !Self.ofVisitors.contains($0)
         }
         // Choose actions that end a case less often, so that cases get long histories.
         let timers: [ActionName] =
-            record?.status == .resolved ? [.closeByTimer] : [.resume, .archive, .serviceLevel]
+            record?.status == .resolved ? [.closeByTimer] : [.resume, .archive, .sla]
         var name = values.pick(who == .system && values.flag() ? timers : names)
         if [.close, .delete, .markSpam, .erase].contains(name), values.below(4) > 0 {
-            name = .comment
+            name = .reply
         }
         if record?.status == .deleted { name = values.pick([.restore, .delivered, .erase]) }
         if record?.status == .resolved, values.below(16) == 0 { name = .reopen }
@@ -452,8 +459,8 @@ private struct Life {
         case .automaticReply: return .automaticReply(CaseMessage(text: secret))
         case .note: return .note(secret)
         case .draft: return .draft(secret)
-        case .scheduleReply:
-            return .scheduleReply(text: secret, sendAt: now + .days(1), resolves: false)
+        case .sendLater:
+            return .sendLater(text: secret, sendAt: now + .days(1), resolves: false)
         case .decline: return .decline(reason: secret)
         case .escalate:
             let target = values.pick([
@@ -461,21 +468,21 @@ private struct Life {
             ])
             return .escalate(reason: secret, target: target, summary: secret)
         case .acceptSolution: return .acceptSolution(words: values.flag() ? "Thank you!" : "")
-        case .callForHelp: return .callForHelp(values.pick(HelpReason.allCases))
+        case .supervisorAlert: return .supervisorAlert(values.pick(AlertReason.allCases))
         case .park:
             let soon = now + TimeSpan(milliseconds: Int64(1 + values.below(36_000_000)))
             return .park(reason: secret, until: values.flag() ? soon : nil)
-        case .waitForExternal: return .waitForExternal(party: Fixture.carrier, reason: secret)
-        case .proposeSolution:
-            return .proposeSolution(note: secret, message: "Change the fuse.")
+        case .waitOnThirdParty: return .waitOnThirdParty(party: Fixture.carrier, reason: secret)
+        case .resolve:
+            return .resolve(note: secret, message: "Change the fuse.")
         case .reopen: return .reopen(reason: secret)
         case .close: return .close(notes: byStaff ? secret : "")
         case .transferToQueue:
             let queue = values.below(4) == 0 ? Fixture.otherQueue : Fixture.queue
             return .transferToQueue(queue, reason: secret)
         case .transferToAgent, .reassign, .assign:
-            let target = values.pick([Fixture.Who.agent, .owner, .ownerSupervisor]).actor
-            let agent = AgentFacts(id: target.id, role: target.role, teams: target.teams)
+            let target = values.pick([Fixture.Who.agent, .assignee, .assigneeSupervisor]).actor
+            let agent = AgentInfo(id: target.id, role: target.role, teams: target.teams)
             if name == .assign { return .assign(agent) }
             return name == .reassign
                 ? .reassign(agent, reason: secret) : .transferToAgent(agent, reason: secret)
@@ -495,15 +502,15 @@ private struct Life {
             return .link(CaseLinkRecord(kind: byStaff ? .relatedTo : .followedUpBy, other: other))
         case .attachInteraction:
             let info = [NamedValue("recording", secret)]
-            return .attachInteraction(Interaction(channel: .call, info: info), text: secret)
-        case .comment where [.thirdParty, .correspondent, .awaitedParty].contains(who):
+            return .attachInteraction(Interaction(channel: .phone, info: info), text: secret)
+        case .reply where [.thirdParty, .correspondent, .awaitedParty].contains(who):
             let from = who == .awaitedParty ? Fixture.carrier : "who@example.net"
-            return .comment(CaseMessage(text: secret, from: from))
-        case .comment where who == .ai || who == .otherAI:
-            return .comment(CaseMessage(text: "Have you tried the fuse?"))
+            return .reply(CaseMessage(text: secret, from: from))
+        case .reply where who == .ai || who == .otherAI:
+            return .reply(CaseMessage(text: "Have you tried the fuse?"))
         case .reportCall:
             let event = who == .system ? .timeout : values.pick(CallEvent.allCases)
-            let raw = Interaction(channel: .call, info: [NamedValue("cause", secret)])
+            let raw = Interaction(channel: .phone, info: [NamedValue("cause", secret)])
             var report = CallReport(id: "c\(values.below(2))", event: event, at: now)
             (report.agent, report.interaction) = (values.maybe { _ in Fixture.freeAgent }, raw)
             return .reportCall(report)

@@ -13,7 +13,7 @@ enum LifecyclePage {
     private static let mainPath: [(CaseStatus, ActionName)] = [
         (.new, .assign), (.new, .assignToMe), (.assigned, .accept), (.open, .escalate),
         (.escalated, .assign), (.open, .park), (.parked, .resume), (.open, .requestInfo),
-        (.pending, .resume), (.open, .proposeSolution), (.resolved, .rejectSolution),
+        (.pending, .resume), (.open, .resolve), (.resolved, .rejectSolution),
         (.resolved, .acceptSolution), (.resolved, .closeByTimer), (.closed, .archive),
     ]
 
@@ -51,11 +51,11 @@ enum LifecyclePage {
 
             ## Every transition
 
-            The *owner* is the person who has the case. An *agent* belongs to the case's team. The *system* is the timers and
+            The *assignee* is the person who has the case. An *agent* belongs to the case's team. The *system* is the timers and
             automatic assignment. A *channel* delivers email, chats and calls. The *email link* is in our emails to the customer.
             An *integration* is another system, such as a CRM; a reply that it hands in from the customer counts as the customer's.
             A *chat visitor* may also do what the email link allows. A case is *accepted* once a person owns it and has begun to work on it.
-            Where several rows fit, the first one applies. A case that would return to an owner who has been removed becomes New.
+            Where several rows fit, the first one applies. A case that would return to an assignee who has been removed becomes New.
             Assign on a case that has an assignee is a Reassign, and by an agent it is always a Transfer to agent. An update or a macro with
             several parts needs the row of each part. An action that asks for what the case has already succeeds in any status, and changes nothing.
 
@@ -88,19 +88,19 @@ enum LifecyclePage {
 
     private static let people: [(Relationship, String)] = [
         (.requester, "customer"), (.link, "email link"), (.visitor, "chat visitor"),
-        (.owner, "owner"), (.teamAgent, "agent"),
+        (.assignee, "assignee"), (.teamAgent, "agent"),
         (.supervisor, "supervisor"), (.mover, "whoever moved it there"), (.reviewer, "reviewer"),
-        (.aiAgent, "AI agent"), (.aiOwner, "AI agent that owns it"),
+        (.aiAgent, "AI agent"), (.aiAssignee, "AI agent that owns it"),
         (.aiSender, "AI agent that may send"), (.system, "system"), (.intake, "channel"),
         (.integration, "integration"),
         (.awaitedParty, "awaited third party"), (.correspondent, "anybody who answers our email"),
     ]
 
     private static let effects: [(Transition.Effects, String)] = [
-        (.takes, "They become the owner."), (.reopens, "Counts as reopened."),
+        (.takes, "They become the assignee."), (.reopens, "Counts as reopened."),
         (.internalNote, "Kept as an internal note."), (.thirdParty, "Shown as a third party's."),
         (.followUp, "A follow-up case is created."),
-        (.claims, "If not accepted, they become the owner."),
+        (.claims, "If not accepted, they become the assignee."),
     ]
 
     private static func sentence(_ label: String) -> String {
@@ -129,20 +129,20 @@ enum LifecyclePage {
 
     private static func name(_ action: ActionName) -> String {
         switch action {
-        case .proposeSolution: "Resolve"
-        case .comment: "Reply"
+        case .resolve: "Resolve"
+        case .reply: "Reply"
         case .note: "Internal note"
         case .reportCall: "Event of a phone call"
-        case .noAnswer: "No reply came"
+        case .noReply: "No reply came"
         case .emailReplies: "Email unseen chat replies"
         case .signIn: "A chat's guest signs in"
-        case .scheduleReply: "Send later"
+        case .sendLater: "Send later"
         case .holdReply: "A scheduled reply can't be sent"
-        case .callForHelp: "Alert supervisors"
+        case .supervisorAlert: "Alert supervisors"
         case .markSpam: "Spam"
-        case .helped: "Dismiss alert"
-        case .serviceLevel: "SLA warning or breach"
-        case .submitSurvey: "Rate (CSAT)"
+        case .dismissAlert: "Dismiss alert"
+        case .sla: "SLA warning or breach"
+        case .rate: "Rate (CSAT)"
         case .merge: "Merge into another case"
         case .receiveMerge: "Another case is merged into it"
         case .unlinkMerge: "Another case's merge is undone"
@@ -153,10 +153,10 @@ enum LifecyclePage {
 
     private static func meaning(_ status: CaseStatus) -> String {
         switch status {
-        case .new: "Waits in a queue for an owner."
-        case .escalated: "Was handed to a queue, a team or a supervisor, and has no owner yet."
-        case .assigned: "Has an owner who has not started."
-        case .open: "Its owner works on it."
+        case .new: "Waits in a queue for an assignee."
+        case .escalated: "Was handed to a queue, a team or a supervisor, and has no assignee yet."
+        case .assigned: "Has an assignee who has not started."
+        case .open: "Its assignee works on it."
         case .parked: "On hold for internal input."
         case .pending: "Waits for the customer or a third party."
         case .resolved: "The customer has a solution, and may still reply (7 days by default)."
@@ -176,7 +176,7 @@ enum LifecyclePage {
         case .aiAgentSaidNothing: "If an AI agent owns it, and has said nothing."
         case .aiAgentAnswered: "If an AI agent has offered articles or an answer."
         case .agentAnswered:
-            "If an agent answers a transfer, or the call of a case that no teammate has accepted. They become the owner, even above their limit. An AI agent gets only a New case."
+            "If an agent answers a transfer, or the call of a case that no teammate has accepted. They become the assignee, even above their limit. An AI agent gets only a New case."
         case .callerWaits: "If the customer's call is answered or missed, or leaves a voicemail."
         case .callChangesQueue: "If the call is transferred to a queue's number."
         case .answeredItsCall: "If it has answered a phone call of the case."
@@ -192,9 +192,9 @@ enum LifecyclePage {
         case .agentForOffer: "To an available agent of the team, or a supervisor."
         case .agentForTransfer: "To an agent of the team, or a supervisor."
         case .anyAgent: "To any agent, even above their case limit."
-        case .hasCapacity: "Within the new owner's case limit."
-        case .ownerIsAbsent: "If accepted, only if the owner is absent."
-        case .ownIfAccepted: "If accepted, only by the owner or a supervisor."
+        case .hasCapacity: "Within the new assignee's case limit."
+        case .assigneeIsAbsent: "If accepted, only if the assignee is absent."
+        case .ownIfAccepted: "If accepted, only by the assignee or a supervisor."
         case .notForSupervisors: "If escalated to a supervisor, only by a supervisor."
         case .due, .dueAtSweep: "When it is due."
         case .closedBeforeBoundary: "In the nightly run."

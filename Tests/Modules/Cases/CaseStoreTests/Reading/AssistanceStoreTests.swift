@@ -12,8 +12,8 @@ import Testing
 
     private func answeredCase(in shard: ShardFixture) throws -> CaseID {
         let id = try shard.succeed(People.kim, newCase()).id
-        var reply = command(People.anna, .comment(CaseMessage(text: "The fuse.")), on: id)
-        reply.articles = ArticleUse(article: .init(id: "fuse"))
+        var reply = command(People.anna, .reply(CaseMessage(text: "The fuse.")), on: id)
+        reply.articles = ArticleUse(article: .init(slug: "fuse"))
         shard.log.add(reply)
         try shard.applyPending()
         return id

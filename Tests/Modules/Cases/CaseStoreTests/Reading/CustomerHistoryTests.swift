@@ -20,11 +20,11 @@ import Testing
             }
         }
         func reply(_ text: String) throws {
-            _ = try fixture.succeed(People.boss, .comment(CaseMessage(text: text)), on: id)
+            _ = try fixture.succeed(People.boss, .reply(CaseMessage(text: text)), on: id)
         }
         try reply("For Kim.")
         #expect(try texts() == ["For Kim."])
-        let change = FieldUpdate(requesterName: "Ben", requesterAddress: "ben@example.net")
+        let change = FieldUpdate(requesterName: "Ben", requesterEmail: "ben@example.net")
         _ = try fixture.succeed(People.boss, .update(change), on: id)
         try reply("For Ben.")
         #expect(try texts() == ["For Ben."])

@@ -26,7 +26,7 @@ import Testing
         #expect(items.map(\.version) == [1, 2, 3])
         #expect(items.map(\.action) == [.create, .assignToMe, .note])
         #expect(Array(items.dropFirst()) == results.flatMap(\.changes))
-        #expect(items[1].before?.owner == nil && items[1].after.owner == People.anna.id)
+        #expect(items[1].before?.assignee == nil && items[1].after.assignee == People.anna.id)
         #expect(items[2].before == nil)
         #expect(try feed(fixture, after: 1, limit: 1) == .items([items[1]]))
         #expect(try feed(fixture, after: 3) == .items([]))
@@ -76,7 +76,7 @@ import Testing
         try fixture.succeed(People.boss, .note("n"), on: made.id)
         #expect(fixture.store.state.feedFloor == 0)
         fixture.log.now = end
-        try fixture.apply(.ownerBack(epoch: firstEpoch, principal: People.bo.id))
+        try fixture.apply(.assigneeBack(epoch: firstEpoch, user: People.bo.id))
         // Feed items 1 to 4 have expired. A client can no longer resume from position 0, but one
         // that has read all four can resume from position 4.
         #expect(fixture.store.state.feedFloor == 4)
@@ -98,19 +98,19 @@ import Testing
         }
         try note(feedFor: 2)
         fixture.log.now = noon + .seconds(3 * 3_600)
-        try fixture.apply(.ownerBack(epoch: firstEpoch, principal: People.bo.id))
+        try fixture.apply(.assigneeBack(epoch: firstEpoch, user: People.bo.id))
         #expect(fixture.store.state.feedFloor == 2)
         try fixture.reopen()
         fixture.log.now = noon + .seconds(4 * 3_600)
         try note(feedFor: 50)
         fixture.log.now = noon + .seconds(30 * 3_600)
-        try fixture.apply(.ownerBack(epoch: firstEpoch, principal: People.bo.id))
+        try fixture.apply(.assigneeBack(epoch: firstEpoch, user: People.bo.id))
         #expect(fixture.store.state.feedFloor == 2)
     }
 
     @Test func applyReportsTheDueTime() throws {
         let fixture = try ShardFixture()
-        let made = try fixture.succeed(People.anna, newCase(asOwner: true))
+        let made = try fixture.succeed(People.anna, newCase(asAssignee: true))
         let until = noon + .seconds(60)
         fixture.log.add(
             command(People.anna, .park(reason: "r", until: until), on: made.id)

@@ -23,21 +23,21 @@ import Testing
             (anna, .assignToMe), (anna, .note(secret)), (anna, .addTag(secret)),
             (anna, .update(FieldUpdate(fields: [NamedValue("own", secret)]))),
             (anna, .park(reason: secret, until: nil)), (anna, .resume),
-            (anna, .waitForExternal(party: secret, reason: secret)), (anna, .resume),
+            (anna, .waitOnThirdParty(party: secret, reason: secret)), (anna, .resume),
             (
                 anna,
                 .attachInteraction(
-                    Interaction(channel: .call, externalKey: secret, raw: Array(secret.utf8)),
+                    Interaction(channel: .phone, externalKey: secret, raw: Array(secret.utf8)),
                     text: secret
                 )
             ),
             (anna, .escalate(reason: secret, target: .supervisor, summary: secret)),
-            (People.boss, .assign(AgentFacts(id: People.boss.id, role: .supervisor, teams: []))),
+            (People.boss, .assign(AgentInfo(id: People.boss.id, role: .supervisor, teams: []))),
             (People.boss, .decline(reason: secret)), (People.boss, .assignToMe),
-            (People.mail, .comment(CaseMessage(text: secret, from: "mailto:other@example.org"))),
+            (People.mail, .reply(CaseMessage(text: secret, from: "mailto:other@example.org"))),
             (People.boss, .transferToAgent(People.facts(anna), reason: secret)), (anna, .accept),
             (People.robot, .draft(secret)),
-            (anna, .proposeSolution(note: secret, message: "A new lamp.")),
+            (anna, .resolve(note: secret, message: "A new lamp.")),
             (People.boss, .reopen(reason: secret)), (People.boss, .close(notes: secret)),
         ]
         for (actor, action) in steps { try fixture.succeed(actor, action, on: id) }
@@ -98,7 +98,7 @@ import Testing
         let mail = Interaction(channel: .email, externalKey: "m2", raw: Array(text.utf8))
         try fixture.succeed(
             People.kim,
-            .comment(CaseMessage(text: text, interaction: mail)),
+            .reply(CaseMessage(text: text, interaction: mail)),
             on: id
         )
         // Make the case's row larger than a database page.
@@ -144,9 +144,9 @@ import Testing
     func customerNameIsGoneTenSecondsAfterErasure(isArchived: Bool) throws {
         let name = "mailto:q.zweifel@clinic.example"
         var zweifel = People.kim
-        (zweifel.id, zweifel.aliases) = (PrincipalID(name), [])
+        (zweifel.id, zweifel.aliases) = (UserID(name), [])
         let id = try fixture.succeed(zweifel, newCase(by: zweifel)).id
-        try fixture.succeed(zweifel, .comment(CaseMessage(text: "It hurts.")), on: id)
+        try fixture.succeed(zweifel, .reply(CaseMessage(text: "It hurts.")), on: id)
         try fixture.succeed(zweifel, .close(notes: ""), on: id)
         if isArchived {
             fixture.log.now = noon + .seconds(60)
@@ -190,7 +190,7 @@ import Testing
         let id = try fixture.succeed(People.kim, newCase()).id
         try fixture.succeed(
             People.anna,
-            .attachInteraction(Interaction(channel: .call, raw: [1]), text: ""),
+            .attachInteraction(Interaction(channel: .phone, raw: [1]), text: ""),
             on: id
         )
         try fixture.store.file.write { db throws(StoreError) in
@@ -205,7 +205,7 @@ import Testing
         for number in 0..<20 {
             let action: CaseAction =
                 number % 3 == 0
-                ? .note("n\(number)") : .comment(CaseMessage(text: "c\(number)"))
+                ? .note("n\(number)") : .reply(CaseMessage(text: "c\(number)"))
             try fixture.succeed(People.boss, action, on: id)
         }
         for includeStaff in [true, false] {

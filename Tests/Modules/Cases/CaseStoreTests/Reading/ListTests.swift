@@ -41,11 +41,11 @@ import Testing
         }
         query.queue = maybe([People.queue.id, People.otherQueue.id], &random)
         query.team = maybe([People.team, People.otherTeam], &random)
-        query.owner = maybe([People.anna.id, People.bo.id], &random)
+        query.assignee = maybe([People.anna.id, People.bo.id], &random)
         if let requester = maybe([People.kim.id, People.lee.id], &random) {
             query.requesters = [requester]
         }
-        query.needsHelpIn = maybe([[], [People.queue.id]], &random).map { QueueList($0) }
+        query.alertedIn = maybe([[], [People.queue.id]], &random).map { QueueList($0) }
         query.channel = maybe([.email, .chat], &random)
         query.priorities = maybe([[.urgent], [.low, .high]], &random) ?? []
         query.tag = Int.random(in: 0..<3, using: &random) == 0 ? "vip" : nil
@@ -63,15 +63,15 @@ import Testing
                 return false
             }
             if query.sort == .due, record.slaDueAt == nil { return false }
-            if let queues = query.needsHelpIn?.queues,
-                record.needsHelpSince == nil || !queues.contains(record.queue)
+            if let queues = query.alertedIn?.queues,
+                record.alertedSince == nil || !queues.contains(record.queue)
             {
                 return false
             }
-            let requester = record.requester.principal
+            let requester = record.requester.identity
             return query.queue.map { $0 == record.queue } ?? true
                 && query.team.map { $0 == record.team } ?? true
-                && query.owner.map { $0 == record.owner } ?? true
+                && query.assignee.map { $0 == record.assignee } ?? true
                 && (query.requesters.isEmpty || query.requesters.contains(requester))
                 && (query.priorities.isEmpty || query.priorities.contains(record.priority))
                 && query.channel.map { $0 == record.channel } ?? true
@@ -109,7 +109,7 @@ import Testing
                 return (left.rankedAt ?? .distantFuture) < (right.rankedAt ?? .distantFuture)
             }
             return (right.priority.rawValue, left.id) < (left.priority.rawValue, right.id)
-        case .liveFirst:
+        case .activeFirst:
             guard let one = left.closedAt, let other = right.closedAt else {
                 return left.closedAt == nil && (right.closedAt != nil || left.id > right.id)
             }
@@ -216,7 +216,7 @@ import Testing
     /// Encoding preserves every field of a query, so a replica on another node runs the same query.
     @Test func queriesRoundTrip() throws {
         var query = CaseQuery(scope: People.boss)
-        query.needsHelpIn = QueueList([People.queue.id])
+        query.alertedIn = QueueList([People.queue.id])
         query.isUnread = true
         #expect(try CaseQuery(decoding: query.encodedBytes) == query)
     }
@@ -224,7 +224,7 @@ import Testing
     @Test func adminSeesNoCases() throws {
         let (directory, store) = try store(RandomLog(seed: 5, count: 100))
         defer { withExtendedLifetime(directory) {} }
-        let admin = Actor(id: PrincipalID("admin"), role: .admin)
+        let admin = Actor(id: UserID("admin"), role: .admin)
         let page = try store.read { reader throws(StoreError) in
             try reader.list(CaseQuery(scope: admin))
         }
@@ -257,7 +257,7 @@ import Testing
             #expect(found.count == expected.count && expected.count > 20)
             for record in expected {
                 let item = found[record.id]
-                #expect(item?.status == record.status && item?.owner == record.owner)
+                #expect(item?.status == record.status && item?.assignee == record.assignee)
                 #expect(item?.queue == record.queue && item?.priority == record.priority)
                 #expect(item?.queuedAt == record.queuedAt)
             }
@@ -308,7 +308,7 @@ import Testing
         )
         #expect(
             try plan(
-                "SELECT id FROM cases WHERE owner = 'a' AND status BETWEEN 3 AND 6"
+                "SELECT id FROM cases WHERE assignee = 'a' AND status BETWEEN 3 AND 6"
             )
             .contains("cases_owned")
         )
@@ -321,7 +321,7 @@ import Testing
         // A search reads only the text index. A customer's cases are found through the requester
         // index.
         var search = CaseQuery(scope: People.anna)
-        search.sort = .liveFirst
+        search.sort = .activeFirst
         for part in [CaseSelection.Part.live, .ended, .archived] {
             let all = try #require(CaseSelection(search, of: part))
             let texts = try plan(all.textSQL)
@@ -342,15 +342,15 @@ import Testing
             ("queue=? AND status=?", { $0.statuses = [.new, .parked, .archived] }),
             ("queue=? AND status=?", { $0.queue = People.queue.id }),
             ("queue=? AND status=?", { $0.team = People.team }),
-            ("status=? AND channel=?", { $0.channel = .call }),
+            ("status=? AND channel=?", { $0.channel = .phone }),
             ("channel=? AND priority=?", { $0.priorities = [.urgent] }),
-            ("_owned (owner=?", { $0.owner = People.bo.id }),
+            ("_owned (assignee=?", { $0.assignee = People.bo.id }),
             ("_tags USING PRIMARY KEY (tag=?", { $0.tag = "vip" }),
             ("updated_at>?", { $0.updatedSince = noon }),
         ]
         for sort in CaseSort.allCases {
             var parts: [CaseSelection.Part] = [.all, .archived]
-            if sort == .liveFirst { parts = [.live, .ended, .archived] }
+            if sort == .activeFirst { parts = [.live, .ended, .archived] }
             if sort == .work { parts.append(.stage(.parked, .parked)) }
             if sort == .queue || sort == .due { parts = [.all] }
             for (seek, set) in filters {

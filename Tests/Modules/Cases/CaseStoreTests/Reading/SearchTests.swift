@@ -18,9 +18,9 @@ import Testing
     func aCaseIsFoundHoweverItsWordsAreWritten(words: String, isFound: Bool) {
         let id = CaseID(tick: 5, shard: shardUnderTest, sequence: 0)
         let requester = Requester(
-            principal: PrincipalID("tel:+46701234567"),
+            identity: UserID("tel:+46701234567"),
             name: "Jörgen Åkerström",
-            address: "j.akerstrom@example.org",
+            email: "j.akerstrom@example.org",
             phone: "+46701234567"
         )
         var record = CaseRecord(
@@ -31,7 +31,7 @@ import Testing
             at: noon
         )
         record.title = "Lamp in the kitchen"
-        #expect(CaseWords(words).fit(record) == isFound)
-        #expect(CaseWords(id.description.lowercased()).fit(record))
+        #expect(SubstringFilter(words).fit(record) == isFound)
+        #expect(SubstringFilter(id.description.lowercased()).fit(record))
     }
 }

@@ -52,10 +52,10 @@ import Testing
             #expect((count...count + erased).contains(found), "\(name), SIM_SEED=\(seed)")
         }
         #expect(sum.created == Int64(cases.count) && sum.resolved > 0, "SIM_SEED=\(seed)")
-        #expect(sum.firstAnswer.count == UInt64(cases.count { $0.answers > 0 }))
+        #expect(sum.firstResponseTime.count == UInt64(cases.count { $0.answers > 0 }))
         #expect(sum.reopened == UInt64(cases.count { $0.reopenCount > 0 }))
         #expect(sum.closed == UInt64(cases.count { $0.closedAt != nil }))
-        expect(sum.surveys, "surveys") { $0.survey != nil }
+        expect(sum.ratingCount, "surveys") { $0.satisfactionRating != nil }
         expect(sum.resolved, "resolved") { $0.milestones[.resolved] != nil }
         func count(_ statuses: Set<CaseStatus>) -> Int64 {
             Int64(cases.count { statuses.contains($0.status) })
@@ -64,7 +64,7 @@ import Testing
             StatisticsGroup(period: 1)
         ]
         let backlog = Backlog(
-            waiting: count([.new, .escalated]),
+            unassigned: count([.new, .escalated]),
             open: count([.assigned, .open]),
             pending: count([.parked, .pending])
         )
@@ -90,7 +90,8 @@ import Testing
                 try StatisticsTable(sql: reader.sql).scan(level, 0...last, parts: parts) {
                     var (group, figures) = ($0, $1)
                     #expect(
-                        figures.created >= 0 && figures.resolved < 1_000 && figures.promised < 1_000
+                        figures.created >= 0 && figures.resolved < 1_000
+                            && figures.slaTargets < 1_000
                     )
                     group.period = bounds.count { $0 <= group.period } - 1
                     if !parts.isEmpty { figures.arrivals = [] }
@@ -108,7 +109,7 @@ import Testing
     @Test func aChangeReachesSummedRowsWhichNeverExpire() throws {
         let fixture = try ShardFixture()
         let id = try fixture.succeed(People.mail, newCase(tags: ["lamp"])).id
-        let resolve = CaseAction.proposeSolution(note: "", message: "Change the fuse.")
+        let resolve = CaseAction.resolve(note: "", message: "Change the fuse.")
         try fixture.succeed(People.anna, resolve, on: id)
         fixture.log.now = noon + .days(40)
         try fixture.succeed(People.anna, .addTag("fuse"), on: id)

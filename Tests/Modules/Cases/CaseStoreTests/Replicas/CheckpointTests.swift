@@ -106,7 +106,7 @@ import Testing
         }
         // The connection is still usable, and the failed read has not stopped the store.
         #expect(try store.replicaChecksum() != .zero)
-        let next = Entry(term: Term(99), index: LogIndex(601), payload: [])
+        let next = LogEntry(term: Term(99), index: LogIndex(601), payload: [])
         #expect(try store.apply([next]).count == 1)
     }
 

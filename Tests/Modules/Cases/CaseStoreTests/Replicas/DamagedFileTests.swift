@@ -25,11 +25,11 @@ import Testing
         let fixture = try ShardFixture()
         let digest = SHA256Digest(hashing: Self.invoice)
         try fixture.apply(.putChunk(file: digest, number: 0, bytes: Self.invoice))
-        let invoice = CaseModel.Attachment(fileName: "invoice.txt", byteCount: 22, sha256: digest)
+        let invoice = CaseModel.Attachment(fileName: "invoice.txt", size: 22, sha256: digest)
         let mail = Interaction(channel: .email, attachments: [invoice], raw: Self.email)
         let new = NewCase(
             title: "Invoice",
-            requester: Requester(principal: People.kim.id, address: "kim@example.net"),
+            requester: Requester(identity: People.kim.id, email: "kim@example.net"),
             channel: .email,
             firstMessage: CaseMessage(text: "Here it is.", interaction: mail),
             queue: People.queue

@@ -104,7 +104,9 @@ import Testing
             }
             for record in naive.cases {
                 let found = try reader.deliveries(of: record.id)
-                let expected = naive.deliveries.filter { $0.caseID == record.id }.map(Delivery.init)
+                let expected = naive.deliveries.filter { $0.caseID == record.id }.map(
+                    OutboxRow.init
+                )
                 #expect(found == expected, "SIM_SEED=\(seed) \(record.id)")
             }
             let nextDueAt = try reader.nextDueAt()

@@ -14,7 +14,7 @@ import Testing
         _ random: inout SeededGenerator,
         from index: LogIndex,
         into model: inout [String: [UInt8]]
-    ) -> [(entry: Entry, mutations: [SystemMutation])] {
+    ) -> [(entry: LogEntry, mutations: [SystemMutation])] {
         var index = index
         return (0..<Int.random(in: 1...6, using: &random)).map { _ in
             index = index.next
@@ -26,7 +26,7 @@ import Testing
                 model[name(kind, key)] = value
                 return SystemMutation(key: SystemRecordKey(kind: kind, key: key), value: value)
             }
-            return (Entry(term: Term(2), index: index), mutations)
+            return (LogEntry(term: Term(2), index: index), mutations)
         }
     }
 
@@ -76,8 +76,8 @@ import Testing
         let directory = try TemporaryDirectory()
         let store = try SystemStore(at: directory.location())
         try store.apply([
-            (Entry(term: Term(1), index: LogIndex(1), configuration: [1, 2]), []),
-            (Entry(term: Term(1), index: LogIndex(2)), []),
+            (LogEntry(term: Term(1), index: LogIndex(1), configuration: [1, 2]), []),
+            (LogEntry(term: Term(1), index: LogIndex(2)), []),
         ])
         try store.close()
         let state = try SystemStore(at: directory.location()).state
@@ -92,14 +92,14 @@ import Testing
         let put = SystemMutation(key: key, value: [1])
         #expect(throws: StoreError.gap(expected: LogIndex(2), got: LogIndex(3))) {
             try store.apply([
-                (Entry(term: Term(1), index: LogIndex(1)), [put]),
-                (Entry(term: Term(1), index: LogIndex(3)), []),
+                (LogEntry(term: Term(1), index: LogIndex(1)), [put]),
+                (LogEntry(term: Term(1), index: LogIndex(3)), []),
             ])
         }
         #expect(store.appliedIndex == .zero)
         #expect(try store.loadAll().records.isEmpty)
         #expect(throws: StoreError.stopped) {
-            try store.apply([(Entry(term: Term(1), index: LogIndex(1)), [])])
+            try store.apply([(LogEntry(term: Term(1), index: LogIndex(1)), [])])
         }
     }
 

@@ -29,7 +29,7 @@ final class IndexFixture {
 
     /// Creates a case for each text in one batch, and returns their ids.
     @discardableResult
-    func create(_ texts: [String], queue: QueueFacts = People.queue) throws -> [CaseID] {
+    func create(_ texts: [String], queue: QueueRef = People.queue) throws -> [CaseID] {
         for text in texts { shard.log.add(command(People.kim, newCase(text: text, queue: queue))) }
         return try shard.applyPending().map {
             guard case .answered(.accepted(let receipt), _) = $0.outcome else {

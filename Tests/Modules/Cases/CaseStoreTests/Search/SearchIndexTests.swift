@@ -92,7 +92,7 @@ import Testing
         try fixture.shard.succeed(People.anna, .note("A green lamp"), on: ids[0])
         let mail = Interaction(channel: .email, fullText: "News?\n> A green lamp\n> > \(secret)")
         let reply = CaseMessage(text: "News?", interaction: mail)
-        try fixture.shard.succeed(People.kim, .comment(reply), on: ids[0])
+        try fixture.shard.succeed(People.kim, .reply(reply), on: ids[0])
         try fixture.catchUp()
         #expect(try fixture.find(secret) == ids)
         let record = try fixture.shard.record(ids[0])

@@ -86,7 +86,8 @@ import Testing
         try fixture.catchUp()
         let filters: [(inout CaseQuery) -> Void] = [
             { _ in }, { $0.queue = People.otherQueue.id }, { $0.team = People.team },
-            { $0.owner = People.anna.id }, { $0.tag = "VIP" }, { $0.requesters = [People.lee.id] },
+            { $0.assignee = People.anna.id }, { $0.tag = "VIP" },
+            { $0.requesters = [People.lee.id] },
             { $0.statuses = [.closed, .archived] }, { $0.statuses = [.new] },
         ]
         for actor in [People.boss, People.anna, People.sven, People.quality, People.robot] {
@@ -134,7 +135,7 @@ import Testing
             return found
         }
         let few: [CaseSort] = [.created, .updatedDescending, .work]
-        for sort in [.createdDescending, .liveFirst] + (count < 100 ? few : []) {
+        for sort in [.createdDescending, .activeFirst] + (count < 100 ? few : []) {
             var query = CaseQuery(scope: People.anna, sort: sort, limit: count < 100 ? 2 : 1_000)
             let all = try listed(query)
             let search = ListSearch(query: text, textsMax: 0)

@@ -18,10 +18,10 @@ import Testing
         fixture.log.now = noon + .seconds(1)
         try fixture.succeed(People.anna, .assignToMe, on: made.id)
         try fixture.succeed(People.anna, .note("Ask for the lamp's age."), on: made.id)
-        try fixture.succeed(People.anna, .comment(CaseMessage(text: "How old is it?")), on: made.id)
+        try fixture.succeed(People.anna, .reply(CaseMessage(text: "How old is it?")), on: made.id)
         let record = try fixture.record(made.id)
         #expect(record.version == 4)
-        #expect(record.owner == People.anna.id)
+        #expect(record.assignee == People.anna.id)
         let (all, shown, raw) = try fixture.store.read { reader throws(StoreError) in
             (
                 try reader.entries(of: made.id, limit: 100, includeStaff: true),
@@ -43,8 +43,8 @@ import Testing
         fixture.log.add(command(People.anna, .assignToMe, on: id))
         _ = try fixture.store.extend(fixture.log.entries)
         #expect(!fixture.store.isCommitWanted)
-        var reply = command(People.anna, .comment(CaseMessage(text: "It has left.")), on: id)
-        reply.mail = MailFacts(domain: "example.com", incarnation: 1)
+        var reply = command(People.anna, .reply(CaseMessage(text: "It has left.")), on: id)
+        reply.mail = MailContext(domain: "example.com", incarnation: 1)
         fixture.log.add(reply)
         _ = try fixture.store.extend(fixture.log.entries)
         #expect(fixture.store.isCommitWanted)
@@ -63,7 +63,7 @@ import Testing
         // A leader whose clock is behind does not move the shard's time back.
         fixture.log.now = noon
         let second = try fixture.succeed(People.kim, newCase())
-        #expect(second.at == noon + .seconds(5))
+        #expect(second.createdAt == noon + .seconds(5))
         #expect(second.id > made.id)
         let state = fixture.store.state
         #expect(state.appliedIndex == LogIndex(3))
@@ -88,13 +88,13 @@ import Testing
     @Test func aGapStopsTheReplica() throws {
         let fixture = try ShardFixture()
         try fixture.succeed(People.kim, newCase())
-        let entry = Entry(term: Term(1), index: LogIndex(3), payload: [])
+        let entry = LogEntry(term: Term(1), index: LogIndex(3), payload: [])
         #expect(throws: StoreError.gap(expected: LogIndex(2), got: LogIndex(3))) {
             try fixture.store.apply([entry])
         }
         // A gap in the log indexes is fatal. The store then refuses all entries, even the correct
         // next one.
-        let next = Entry(term: Term(1), index: LogIndex(2), payload: [])
+        let next = LogEntry(term: Term(1), index: LogIndex(2), payload: [])
         #expect(throws: StoreError.stopped) { try fixture.store.apply([next]) }
     }
 
@@ -150,7 +150,7 @@ import Testing
         #expect(fixture.store.state == before)
         #expect(try fixture.record(made.id).version == 1)
         // An entry that skips log indexes rolls back the whole transaction.
-        let gap = Entry(term: Term(1), index: LogIndex(99), payload: entries[3].payload)
+        let gap = LogEntry(term: Term(1), index: LogIndex(99), payload: entries[3].payload)
         #expect(throws: StoreError.self) { try fixture.store.extend([gap]) }
         #expect(try fixture.record(made.id).version == 1)
     }
@@ -242,7 +242,7 @@ import Testing
                     command: .onCase(command(People.boss, .note(text), on: made.id), scope)
                 )
                 _ = try fixture.store.apply([
-                    Entry(term: Term(1), index: next, payload: stamped.encodedBytes)
+                    LogEntry(term: Term(1), index: next, payload: stamped.encodedBytes)
                 ])
             } catch let thrown {
                 error = thrown
@@ -258,7 +258,7 @@ import Testing
         fixture.log.add(command(People.boss, .note(text), on: made.id), key: "again")
         let entry = try #require(fixture.log.entries.last)
         let results = try fixture.store.apply([
-            Entry(
+            LogEntry(
                 term: Term(1),
                 index: state.appliedIndex.next,
                 payload: entry.payload

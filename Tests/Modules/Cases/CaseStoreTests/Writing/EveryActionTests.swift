@@ -29,13 +29,13 @@ import Testing
         try walkLiveActions(run)
         try walkEnds(fixture, run)
         let byCoordinator: Set<ActionName> = [
-            .closeByTimer, .archive, .release, .serviceLevel, .followQueue, .remind,
-            .noAnswer, .emailReplies, .holdReply,
+            .closeByTimer, .archive, .release, .sla, .followQueue, .remind,
+            .noReply, .emailReplies, .holdReply,
         ]
         // Check that every action was run, except those added here. `SplitTests` covers `split`,
         // which does not fit this test because its receipt names a new case. A scheduled reply is
         // audited as a comment: see `ScheduledReplyTests`. `ChatIdentityTests` has a visitor's actions.
-        let others: Set<ActionName> = [.split, .forward, .sendScheduledReply, .signIn, .endChat]
+        let others: Set<ActionName> = [.split, .forward, .sendNow, .signIn, .endChat]
         #expect(seen.union(byCoordinator).union(others) == Set(ActionName.allCases))
         for id in ids {
             #expect(try fixture.verifiedVersions(of: id) != nil, "\(id)")
@@ -60,10 +60,10 @@ import Testing
         _ = try run(anna, .note("old lamp"), one)
         _ = try run(
             anna,
-            .scheduleReply(text: "Soon.", sendAt: noon + .days(1), resolves: false),
+            .sendLater(text: "Soon.", sendAt: noon + .days(1), resolves: false),
             one
         )
-        _ = try run(anna, .cancelScheduledReply(entry: 0, discard: false), one)
+        _ = try run(anna, .cancelSend(entry: 0, discard: false), one)
         _ = try run(People.robot, .draft("Try a new bulb."), one)
         _ = try run(anna, .addTag("lamp"), one)
         _ = try run(anna, .removeTag("lamp"), one)
@@ -71,16 +71,16 @@ import Testing
         _ = try run(
             anna,
             .attachInteraction(
-                Interaction(channel: .call, externalKey: "c1", raw: [7]),
+                Interaction(channel: .phone, externalKey: "c1", raw: [7]),
                 text: "rec"
             ),
             one
         )
         _ = try run(anna, .park(reason: "stock", until: nil), one)
-        _ = try run(anna, .waitForExternal(party: "depot", reason: "part"), one)
+        _ = try run(anna, .waitOnThirdParty(party: "depot", reason: "part"), one)
         _ = try run(anna, .resume, one)
         _ = try run(anna, .requestInfo(question: "Which socket?"), one)
-        _ = try run(People.kim, .comment(CaseMessage(text: "E27")), one)
+        _ = try run(People.kim, .reply(CaseMessage(text: "E27")), one)
         let report = DeliveryReport(
             entry: 2,
             recipient: "kim@example.org",
@@ -90,9 +90,9 @@ import Testing
         )
         _ = try run(People.system, .delivered(report), one)
         _ = try run(People.mail, .deliveryFailed(report), one)
-        _ = try run(anna, .proposeSolution(note: "new bulb", message: "Try a new bulb."), one)
+        _ = try run(anna, .resolve(note: "new bulb", message: "Try a new bulb."), one)
         _ = try run(People.kim, .rejectSolution(reason: "still dark"), one)
-        _ = try run(anna, .proposeSolution(note: "new lamp", message: "A new lamp comes."), one)
+        _ = try run(anna, .resolve(note: "new lamp", message: "A new lamp comes."), one)
         _ = try run(People.boss, .reopen(reason: "wrong lamp"), one)
         _ = try run(anna, .transferToAgent(People.facts(People.bo), reason: "shift"), one)
         _ = try run(People.boss, .reassign(People.facts(anna), reason: "asked"), one)
@@ -103,21 +103,21 @@ import Testing
             one
         )
         _ = try run(People.boss, .transferToQueue(People.queue, reason: "calm"), one)
-        _ = try run(People.boss, .takeBack, one)
+        _ = try run(People.boss, .undoTransfer, one)
         _ = try run(People.boss, .transferToQueue(People.queue, reason: "calm"), one)
         _ = try run(anna, .update(FieldUpdate(priority: .urgent)), one)
-        _ = try run(People.system, .callForHelp(.urgent), one)
-        _ = try run(People.boss, .helped, one)
-        _ = try run(anna, .markSender(Sender(address: "ben@example.net", kind: .machine)), one)
+        _ = try run(People.system, .supervisorAlert(.urgent), one)
+        _ = try run(People.boss, .dismissAlert, one)
+        _ = try run(anna, .markSender(Sender(email: "ben@example.net", kind: .automated)), one)
         _ = try run(
-            Actor(id: PrincipalID("rita"), role: .reviewer, teams: [People.team]),
-            .review(Review(mark: 3)),
+            Actor(id: UserID("rita"), role: .reviewer, teams: [People.team]),
+            .review(Review(rating: 3)),
             one
         )
         _ = try run(anna, .assignToMe, one)
         let hangup = CallReport(id: "c2", event: .hangup, at: .zero)
         _ = try run(People.mail, .reportCall(hangup), one)
-        let two = try run(anna, newCase("On a call", asOwner: true), nil)
+        let two = try run(anna, newCase("On a call", asAssignee: true), nil)
         _ = try run(anna, .link(CaseLinkRecord(kind: .relatedTo, other: two)), one)
         _ = try run(anna, .receiveMerge(MergeSource(id: two, version: 1)), one)
         _ = try run(anna, .merge(MergeOrder(target: one, version: 1)), two)
@@ -127,13 +127,13 @@ import Testing
 
     private func walkEnds(_ fixture: ShardFixture, _ run: Run) throws {
         let anna = People.anna
-        let one = try run(anna, newCase("Ends well", asOwner: true), nil)
-        _ = try run(anna, .proposeSolution(note: "n", message: "m"), one)
-        _ = try run(People.kim, .comment(CaseMessage(text: "Thanks!")), one)
-        _ = try run(anna, .proposeSolution(note: "", message: ""), one)
+        let one = try run(anna, newCase("Ends well", asAssignee: true), nil)
+        _ = try run(anna, .resolve(note: "n", message: "m"), one)
+        _ = try run(People.kim, .reply(CaseMessage(text: "Thanks!")), one)
+        _ = try run(anna, .resolve(note: "", message: ""), one)
         _ = try run(People.kim, .acceptSolution(words: "Thanks"), one)
         _ = try run(anna, .markRead, one)
-        _ = try run(People.kim, .submitSurvey(Survey(rating: 5, text: "good")), one)
+        _ = try run(People.kim, .rate(SatisfactionRating(rating: 5, text: "good")), one)
         let two = try run(People.kim, newCase("Closed by hand"), nil)
         _ = try run(anna, .close(notes: "twice"), two)
         _ = try run(People.boss, .redact(entry: 1, attachment: 0), two)
@@ -148,7 +148,7 @@ import Testing
         #expect(try fixture.record(three).isErased)
         let four = try run(People.kim, newCase("Withdrawn"), nil)
         _ = try run(anna, .assignToMe, four)
-        _ = try run(anna, .proposeSolution(note: "n", message: "m"), four)
+        _ = try run(anna, .resolve(note: "n", message: "m"), four)
         _ = try run(People.kim, .withdraw, four)
     }
 }

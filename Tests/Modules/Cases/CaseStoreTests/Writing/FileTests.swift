@@ -10,7 +10,7 @@ import Testing
     private let fixture: ShardFixture
     private let file = CaseModel.Attachment(
         fileName: "a.png",
-        byteCount: 2,
+        size: 2,
         sha256: SHA256Digest(hashing: [1, 2])
     )
 
@@ -31,7 +31,7 @@ import Testing
 
     private func create(key: String) throws -> CaseID? {
         var creation = command(People.kim, newCase())
-        creation.files = [file]
+        creation.attachments = [file]
         guard
             case .accepted(let receipt) = try fixture.apply(
                 .onCase(creation, fixture.log.scope(creation, key: key))

@@ -78,7 +78,7 @@ import Testing
         #expect(try fixture.record(made.id).version == 2)
     }
 
-    @Test func aKeyBelongsToItsPrincipalAndMethod() throws {
+    @Test func aKeyBelongsToItsUserAndMethod() throws {
         let fixture = try ShardFixture()
         let made = try fixture.succeed(People.kim, newCase())
         for actor in [People.anna, People.bo] {
@@ -125,7 +125,7 @@ import Testing
         }
         var counts: [Int] = []
         for _ in 0..<4 {
-            try fixture.apply(.ownerBack(epoch: firstEpoch, principal: People.bo.id))
+            try fixture.apply(.assigneeBack(epoch: firstEpoch, user: People.bo.id))
             counts.append(try count())
         }
         #expect(counts == [6, 2, 0, 0])

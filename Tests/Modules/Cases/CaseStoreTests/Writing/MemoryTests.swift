@@ -10,13 +10,13 @@ import Testing
 @testable import CaseStore
 
 extension ShardStore {
-    func applyInMemory(_ entry: Entry) throws -> AppliedResult? {
+    func applyInMemory(_ entry: LogEntry) throws -> AppliedResult? {
         try entry.command.flatMap { try applyInMemory(entry, StampedShardCommand(decoding: $0)) }
     }
 
     /// Applies a batch either as a follower does, or as a leader: in memory where it can.
     func extend(
-        _ batch: [Entry],
+        _ batch: [LogEntry],
         inMemory count: inout Int,
         using random: inout SeededGenerator
     ) throws -> [AppliedResult] {
@@ -31,7 +31,8 @@ extension ShardStore {
 
 /// Tests commands that are answered before their rows are written.
 @Suite(.short) struct MemoryTests {
-    private func note(on id: CaseID, _ fixture: ShardFixture, key: String? = nil) throws -> Entry {
+    private func note(on id: CaseID, _ fixture: ShardFixture, key: String? = nil) throws -> LogEntry
+    {
         let text = String(repeating: "x", count: 8_000)
         fixture.log.add(command(People.boss, .note(text), on: id), key: key)
         return try #require(fixture.log.entries.last)

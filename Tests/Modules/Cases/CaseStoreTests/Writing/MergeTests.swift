@@ -18,7 +18,7 @@ import Testing
 
     private func create(
         _ customer: Actor = People.kim,
-        in queue: QueueFacts = People.queue
+        in queue: QueueRef = People.queue
     ) throws -> CaseID {
         fixture.log.now = fixture.log.now + .seconds(1)
         return try fixture.succeed(People.mail, newCase(by: customer, queue: queue)).id
@@ -77,7 +77,7 @@ import Testing
         let (opened, sum) = (try fixture.record(source), try statistics())
         #expect(opened.status == .new && opened.closedAt == nil && opened.waitsSince != nil)
         #expect(try fixture.record(target).version == 3)
-        #expect(sum.closed == 0 && sum.resolved == 0 && sum.backlog.waiting == 2)
+        #expect(sum.closed == 0 && sum.resolved == 0 && sum.backlog.unassigned == 2)
     }
 
     @Test(arguments: 2...3, UInt64(1)...8)
@@ -136,7 +136,7 @@ import Testing
         fixture.log.now = fixture.log.now + .seconds(1)
         try fixture.succeed(
             People.anna,
-            .proposeSolution(note: "", message: "A new fuse."),
+            .resolve(note: "", message: "A new fuse."),
             on: target
         )
         try run(into(target), on: answered, key: "a")
@@ -145,8 +145,8 @@ import Testing
         let record = try fixture.record(target)
         #expect(try record.status == .open && record.waitsSince == fixture.record(other).createdAt)
         #expect(record.redactedForRequester().mergeSources.isEmpty)
-        let rating = try fixture.act(People.lee, .submitSurvey(Survey(rating: 1)), on: other)
-        #expect(rating == .refused(.wrongStatus(action: .submitSurvey, status: .closed)))
+        let rating = try fixture.act(People.lee, .rate(SatisfactionRating(rating: 1)), on: other)
+        #expect(rating == .refused(.wrongStatus(action: .rate, status: .closed)))
     }
 
     @Test func undoOfAnArchivedCaseCreatesOneFollowUp() throws {

@@ -166,9 +166,9 @@ import Testing
         _ = try begin(1, noon + .seconds(30))
         _ = try archive(1, noon + .seconds(30))
         let count = try history(id).count
-        let survey = Survey(rating: 2, text: "slow")
-        try fixture.succeed(People.kim, .submitSurvey(survey), on: id)
-        #expect(try fixture.record(id).survey == survey)
+        let survey = SatisfactionRating(rating: 2, text: "slow")
+        try fixture.succeed(People.kim, .rate(survey), on: id)
+        #expect(try fixture.record(id).satisfactionRating == survey)
         #expect(try fixture.record(id).status == .archived)
         #expect(try history(id).count == count + 1)
         #expect(try history(id).map(\.number) == Array(1...UInt64(count) + 1))

@@ -17,14 +17,14 @@ import Testing
 
     private func ringing(key: String, claim: ContactClaim? = nil) -> ShardCommand {
         let caller = Caller(
-            requester: Requester(principal: People.kim.id),
+            requester: Requester(identity: People.kim.id),
             titles: CallTitles(plain: "Call", callBack: "Call back"),
             queue: People.queue
         )
         var new = NewCase(
             requester: caller.requester,
-            channel: .call,
-            firstMessage: CaseMessage(text: "", interaction: Interaction(channel: .call)),
+            channel: .phone,
+            firstMessage: CaseMessage(text: "", interaction: Interaction(channel: .phone)),
             queue: caller.queue
         )
         new.call = CallReport(id: "1", event: .newCall, at: fixture.log.now, caller: caller)

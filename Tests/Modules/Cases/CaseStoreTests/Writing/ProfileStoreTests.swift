@@ -13,7 +13,7 @@ import Testing
         version: UInt64? = nil
     ) -> ShardCommand {
         let command = ProfileCommand(
-            identity: PrincipalID("mailto:\(name)@example.org"),
+            identity: UserID("mailto:\(name)@example.org"),
             by: People.anna.id,
             expectedVersion: version,
             action: .change(change)
@@ -21,7 +21,7 @@ import Testing
         let hash = SHA256Digest(hashing: command.encodedBytes)
         return .onProfile(
             command,
-            IdempotencyScope(principal: command.by, method: "m", key: key, requestHash: hash)
+            IdempotencyScope(user: command.by, method: "m", key: key, requestHash: hash)
         )
     }
 
@@ -68,13 +68,13 @@ import Testing
         try fixture.apply(.eraseProfile(id))
         try fixture.reopen()
         let items = try fixture.feedItems()
-        var erasure = ProfileFeedRow(id: id, version: 2, by: PrincipalID(""))
+        var erasure = ProfileFeedRow(id: id, version: 2, by: UserID(""))
         erasure.isErasure = true
         let rows: [ProfileFeedRow?] = [
             ProfileFeedRow(id: id, version: 1, by: People.anna.id), erasure,
         ]
         #expect(items.map(\.profile) == rows && items.map(\.position) == [1, 2])
-        let supervisor = Actor(id: PrincipalID("sam"), role: .supervisor)
+        let supervisor = Actor(id: UserID("sam"), role: .supervisor)
         #expect(items.allSatisfy { $0.view(for: supervisor) == .hidden })
     }
 

@@ -11,7 +11,7 @@ import Testing
         let id = CaseID(tick: 1, shard: shardUnderTest, sequence: number % 1_000)
         var record = CaseRecord(
             id: id,
-            requester: Requester(principal: People.kim.id),
+            requester: Requester(identity: People.kim.id),
             queue: People.queue.id,
             team: People.team,
             at: noon

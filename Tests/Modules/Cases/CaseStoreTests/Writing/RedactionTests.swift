@@ -11,7 +11,7 @@ import Testing
     private let fixture: ShardFixture
     private let id: CaseID
     private let files = [1, 2].map {
-        CaseModel.Attachment(fileName: "\($0).png", byteCount: 1, sha256: .init(hashing: [$0]))
+        CaseModel.Attachment(fileName: "\($0).png", size: 1, sha256: .init(hashing: [$0]))
     }
 
     /// Creates Kim's case from an email with two files.
@@ -30,7 +30,7 @@ import Testing
         )
         let new = NewCase(
             title: "About hunter2",
-            requester: Requester(principal: People.kim.id, address: "kim@example.net"),
+            requester: Requester(identity: People.kim.id, email: "kim@example.net"),
             channel: .email,
             firstMessage: CaseMessage(text: "It is hunter2.", interaction: mail),
             queue: People.queue
@@ -95,14 +95,14 @@ import Testing
 
     @Test func anUnsentReplyIsCancelledAndItsCaseCanClose() throws {
         try fixture.succeed(People.anna, .assignToMe, on: id)
-        var solving = command(People.anna, .proposeSolution(note: "", message: "Oops"), on: id)
-        solving.mail = MailFacts(domain: "example.com", incarnation: 1)
+        var solving = command(People.anna, .resolve(note: "", message: "Oops"), on: id)
+        solving.mail = MailContext(domain: "example.com", incarnation: 1)
         try fixture.apply(.onCase(solving, fixture.log.scope(solving, key: "solve")))
         let unsent = try #require(try fixture.read { try $0.deliveries(of: id) }.first)
-        #expect(try fixture.record(id).dueAt == nil)
+        #expect(try fixture.record(id).nextTimerAt == nil)
         #expect(try redact(unsent.entry) == nil)
         #expect(try fixture.read { try $0.deliveries(of: id) }.isEmpty)
-        #expect(try fixture.record(id).dueAt != nil && !everything().contains("Oops"))
+        #expect(try fixture.record(id).nextTimerAt != nil && !everything().contains("Oops"))
     }
 
     private func places(of words: String...) throws -> CaseAction {
@@ -124,8 +124,8 @@ import Testing
         let actions: [CaseAction] = [
             .assignToMe, .note("Try HUNTER2"), .update(.init(title: "Was hunter2", fields: fields)),
             .park(reason: "hunter2 expired", until: nil), .resume,
-            .comment(CaseMessage(text: "Drop   hunter2, please")),
-            .waitForExternal(party: "hunter2 Ltd", reason: "Reset hunter2"),
+            .reply(CaseMessage(text: "Drop   hunter2, please")),
+            .waitOnThirdParty(party: "hunter2 Ltd", reason: "Reset hunter2"),
         ]
         for action in actions { try fixture.succeed(People.anna, action, on: id) }
         let redaction = try places(of: "hunter2")
@@ -151,7 +151,7 @@ import Testing
 
     @Test func aCutPreviewLosesTheBeginningOfTheWords() throws {
         let start = String(repeating: "a", count: LastMessageRecord.textBytesMax - 5) + " "
-        try fixture.succeed(People.kim, .comment(CaseMessage(text: start + "hunter2")), on: id)
+        try fixture.succeed(People.kim, .reply(CaseMessage(text: start + "hunter2")), on: id)
         try fixture.succeed(People.boss, places(of: "hunter2"), on: id)
         #expect(try fixture.record(id).lastMessage?.text == start + "XXXX")
     }

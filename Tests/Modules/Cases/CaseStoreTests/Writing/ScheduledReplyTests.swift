@@ -14,7 +14,7 @@ import Testing
     private var file: CaseAPI.Attachment {
         .init(
             fileName: "note.txt",
-            byteCount: UInt64(bytes.count),
+            size: UInt64(bytes.count),
             sha256: SHA256Digest(hashing: bytes)
         )
     }
@@ -34,11 +34,11 @@ import Testing
         try fixture.apply(.putChunk(file: file.sha256, number: 0, bytes: bytes, upload: nil))
         var later = command(
             actor,
-            .scheduleReply(text: Self.text, sendAt: due, resolves: resolves),
+            .sendLater(text: Self.text, sendAt: due, resolves: resolves),
             on: id
         )
-        (later.files, later.setsPending) = ([file], true)
-        later.mail = MailFacts(domain: "example.com", incarnation: 1)
+        (later.attachments, later.setsPending) = ([file], true)
+        later.mail = MailContext(domain: "example.com", incarnation: 1)
         later.copies = CopyChoice(added: ["cc@example.net"], blind: ["bcc@example.net"])
         fixture.log.add(later)
         try fixture.applyPending()
@@ -83,7 +83,7 @@ import Testing
 
     @Test func replyLeavesOnceAtItsTimeAsItsAuthorsOwn() throws {
         let id = try schedule()
-        #expect(try fixture.record(id).owner == People.anna.id)
+        #expect(try fixture.record(id).assignee == People.anna.id)
         #expect(try fixture.record(id).redactedForRequester().schedule == nil)
         #expect(try entries(id, forStaff: false).allSatisfy { !"\($0.event)".contains("depot") })
         let record = try fixture.record(id)
@@ -104,18 +104,18 @@ import Testing
         #expect(try fixture.verifiedVersions(of: id) == Int(after.version))
     }
 
-    @Test func aTeammatesReplyLeavesAtItsTimeAndTheOwnerStays() throws {
-        let id = try fixture.succeed(People.anna, newCase(asOwner: true)).id
+    @Test func aTeammatesReplyLeavesAtItsTimeAndTheAssigneeStays() throws {
+        let id = try fixture.succeed(People.anna, newCase(asAssignee: true)).id
         try schedule(by: People.bo, on: id)
         try sweep(at: due)
         #expect(try sent(id).map(\.by) == [People.bo.id])
-        #expect(try fixture.record(id).owner == People.anna.id)
+        #expect(try fixture.record(id).assignee == People.anna.id)
     }
 
     @Test func sendNowTakesTheTimersPlace() throws {
         let id = try schedule(resolves: true)
-        var now = command(People.boss, .sendScheduledReply(entry: 0), on: id)
-        now.mail = MailFacts(domain: "example.com", incarnation: 1)
+        var now = command(People.boss, .sendNow(entry: 0), on: id)
+        now.mail = MailContext(domain: "example.com", incarnation: 1)
         fixture.log.add(now)
         try fixture.applyPending()
         #expect(try fixture.record(id).status == .resolved)
@@ -124,19 +124,19 @@ import Testing
     }
 
     @Test func changesThatCouldMakeTheReplyWrongTurnItIntoADraft() throws {
-        let hello = CaseAction.comment(CaseMessage(text: "Hello"))
+        let hello = CaseAction.reply(CaseMessage(text: "Hello"))
         let other = CaseID.next(after: nil, at: noon - .days(1), in: shardUnderTest)
         let changes: [(Actor, CaseAction, HoldReason?)] = [
             (People.kim, hello, .newMessage), (People.mail, hello, .newMessage),
             (People.boss, hello, .otherReply),
-            (People.boss, .reassign(People.facts(People.bo), reason: ""), .newOwner),
-            (People.anna, .transferToQueue(People.otherQueue, reason: ""), .newOwner),
-            (People.anna, .update(FieldUpdate(requesterAddress: "lee@example.org")), .newRecipient),
+            (People.boss, .reassign(People.facts(People.bo), reason: ""), .newAssignee),
+            (People.anna, .transferToQueue(People.otherQueue, reason: ""), .newAssignee),
+            (People.anna, .update(FieldUpdate(requesterEmail: "lee@example.org")), .newRecipient),
             (People.kim, .close(notes: ""), .caseEnded),
             (People.anna, .delete(reason: ""), .caseEnded),
             (People.anna, .merge(MergeOrder(target: other, version: 2)), .merged),
             (People.anna, .receiveMerge(MergeSource(id: other, version: 1)), .merged),
-            (People.bo, .cancelScheduledReply(entry: 0, discard: false), .cancelled),
+            (People.bo, .cancelSend(entry: 0, discard: false), .cancelled),
             (People.bo, .note("Fine."), nil), (People.anna, .park(reason: "", until: nil), nil),
             (People.mail, .automaticReply(CaseMessage(text: "On holiday")), nil),
         ]
@@ -148,11 +148,11 @@ import Testing
         }
     }
 
-    @Test func removedAuthorsReplyComesBackBeforeTheOwner() throws {
-        let id = try fixture.succeed(People.anna, newCase(asOwner: true)).id
-        try fixture.succeed(People.anna, .proposeSolution(note: "", message: "Done."), on: id)
+    @Test func removedAuthorsReplyComesBackBeforeTheAssignee() throws {
+        let id = try fixture.succeed(People.anna, newCase(asAssignee: true)).id
+        try fixture.succeed(People.anna, .resolve(note: "", message: "Done."), on: id)
         try schedule(by: People.boss, on: id)
-        try fixture.apply(.ownerGone(epoch: firstEpoch, principal: People.boss.id, limit: 9))
+        try fixture.apply(.assigneeGone(epoch: firstEpoch, user: People.boss.id, limit: 9))
         // The reopen window is over before the reply is due, but the case must not close.
         try sweep(at: due - .seconds(1))
         try sweep(at: due)
@@ -193,7 +193,7 @@ import Testing
         func refusedField(_ time: Timestamp, on id: CaseID) throws -> String? {
             let result = try fixture.act(
                 People.anna,
-                .scheduleReply(text: "x", sendAt: time, resolves: false),
+                .sendLater(text: "x", sendAt: time, resolves: false),
                 on: id
             )
             return if case .refused(.invalid(let field, _)) = result { field } else { nil }

@@ -19,10 +19,10 @@ import Testing
             info: [NamedValue("cc", "kim@example.net")],
             raw: [1, 2]
         )
-        let channel = Actor(id: PrincipalID("channel:email"), role: .intake)
+        let channel = Actor(id: UserID("channel:email"), role: .intake)
         try fixture.succeed(
             channel,
-            .comment(CaseMessage(text: "Mine too.", interaction: mail, from: "ben@example.net")),
+            .reply(CaseMessage(text: "Mine too.", interaction: mail, from: "ben@example.net")),
             on: id
         )
         try fixture.succeed(People.anna, .note("for staff"), on: id)
@@ -43,10 +43,10 @@ import Testing
         #expect(try split(2) == .refused(.alreadyDone(action: .split)))
         let made = try fixture.record(try #require(fixture.record(id).links.first).other)
         #expect(
-            made.requester.principal == PrincipalID("mailto:ben@example.net")
+            made.requester.identity == UserID("mailto:ben@example.net")
                 && made.title == "Mine too."
         )
-        #expect(made.copies.isEmpty && made.redactedForRequester().links.isEmpty)
+        #expect(made.cc.isEmpty && made.redactedForRequester().links.isEmpty)
         try fixture.succeed(People.boss, .erase(reason: "asked for"), on: id)
         let raw = try fixture.read { try $0.raw(of: made.id, entry: 1, includeStaff: false) }
         #expect(raw == [1, 2])
@@ -70,8 +70,8 @@ import Testing
     ])
     func senderMarkAppliesOnlyToMailFromItsAddress(contact: Interaction, customer: String) throws {
         var record = try fixture.record(id)
-        record.requester.principal = PrincipalID("kim")
-        record.senders = [Sender(address: "Ben@example.net", kind: .customer)]
+        record.requester.identity = UserID("kim")
+        record.senders = [Sender(email: "Ben@example.net", kind: .customer)]
         let message = CaseMessage(text: "Mine too.", interaction: contact, from: "ben@example.net")
         let creation = command(People.anna, .accept).creation(
             from: message,
@@ -81,23 +81,23 @@ import Testing
         let made = try fixture.succeed(creation.actor, creation.action)
         let new = try fixture.record(made.id)
         #expect(
-            new.requester.principal.rawValue + (new.isUnverified ? ", unverified" : "") == customer
+            new.requester.identity.rawValue + (new.isUnverified ? ", unverified" : "") == customer
         )
     }
 
     @Test func changingTheCustomerClearsSenderMarks() throws {
         try fixture.succeed(
             People.anna,
-            .markSender(Sender(address: "ben@example.net", kind: .participant)),
+            .markSender(Sender(email: "ben@example.net", kind: .participant)),
             on: id
         )
         try fixture.succeed(
             People.anna,
-            .update(FieldUpdate(requesterName: "Carl", requesterAddress: "carl@example.net")),
+            .update(FieldUpdate(requesterName: "Carl", requesterEmail: "carl@example.net")),
             on: id
         )
         let record = try fixture.record(id)
-        #expect(record.senders.isEmpty && record.copies.isEmpty)
+        #expect(record.senders.isEmpty && record.cc.isEmpty)
     }
 
     @Test(arguments: [1, 3, 4, UInt64.max])

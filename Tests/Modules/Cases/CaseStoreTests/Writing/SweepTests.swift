@@ -16,8 +16,8 @@ import Testing
 
     /// Creates a resolved case that is due to close in seven days.
     private func resolve() throws -> CaseID {
-        let made = try fixture.succeed(People.anna, newCase(asOwner: true))
-        try fixture.succeed(People.anna, .proposeSolution(note: "n", message: "m"), on: made.id)
+        let made = try fixture.succeed(People.anna, newCase(asAssignee: true))
+        try fixture.succeed(People.anna, .resolve(note: "n", message: "m"), on: made.id)
         return made.id
     }
 
@@ -31,19 +31,20 @@ import Testing
 
     @Test func aResolvedUrgentCaseAlertsAgainAfterARejectionButNotAfterAThankYou() throws {
         func alertsAgain(after answer: CaseAction) throws -> Bool {
-            let id = try fixture.succeed(People.anna, newCase(priority: .urgent, asOwner: true)).id
-            try fixture.succeed(People.system, .callForHelp(.urgent), on: id)
-            try fixture.succeed(People.anna, .proposeSolution(note: "n", message: "m"), on: id)
+            let id = try fixture.succeed(People.anna, newCase(priority: .urgent, asAssignee: true))
+                .id
+            try fixture.succeed(People.system, .supervisorAlert(.urgent), on: id)
+            try fixture.succeed(People.anna, .resolve(note: "n", message: "m"), on: id)
             try fixture.succeed(People.kim, answer, on: id)
             return try fixture.record(id).timers.contains { $0.kind == .urgent }
         }
-        #expect(try !alertsAgain(after: .comment(CaseMessage(text: "Thanks!"))))
+        #expect(try !alertsAgain(after: .reply(CaseMessage(text: "Thanks!"))))
         #expect(try alertsAgain(after: .rejectSolution(reason: "")))
     }
 
     @Test func onlyAutoCloseWaitsForMailboxes() throws {
         let solved = try resolve()
-        let parked = try fixture.succeed(People.anna, newCase(asOwner: true)).id
+        let parked = try fixture.succeed(People.anna, newCase(asAssignee: true)).id
         try fixture.succeed(People.anna, .park(reason: "r", until: noon + .days(8)), on: parked)
         fixture.log.now = noon + .days(9)
         let reads = [MailboxRead(queue: People.queue.id, at: .zero)]
@@ -57,7 +58,7 @@ import Testing
         func status(
             of id: CaseID,
             at time: Timestamp,
-            _ queue: QueueFacts,
+            _ queue: QueueRef,
             readAt: Timestamp
         ) throws -> CaseStatus {
             fixture.log.now = time
@@ -77,7 +78,7 @@ import Testing
 
     @Test func restoreDelaysOnlyAlreadyOverdueAutoCloses() throws {
         let overdue = try resolve()
-        let parked = try fixture.succeed(People.anna, newCase(asOwner: true)).id
+        let parked = try fixture.succeed(People.anna, newCase(asAssignee: true)).id
         try fixture.succeed(People.anna, .park(reason: "r", until: noon + .days(7)), on: parked)
         fixture.log.now = noon + .days(2)
         let later = try resolve()
@@ -124,7 +125,7 @@ import Testing
         let answered = try resolve()
         let silent = try resolve()
         fixture.log.now = noon + .days(6)
-        try fixture.succeed(People.kim, .comment(CaseMessage(text: "still dark")), on: answered)
+        try fixture.succeed(People.kim, .reply(CaseMessage(text: "still dark")), on: answered)
         fixture.log.now = noon + .days(8)
         #expect(try sweep() == .swept(count: 1, more: false, nextDueAt: nil))
         #expect(try fixture.record(answered).status == .open)
@@ -185,7 +186,7 @@ import Testing
     }
 
     @Test func parkedCaseReopensWhenDue() throws {
-        let made = try fixture.succeed(People.anna, newCase(asOwner: true))
+        let made = try fixture.succeed(People.anna, newCase(asAssignee: true))
         let until = noon + .seconds(600)
         try fixture.succeed(People.anna, .park(reason: "stock", until: until), on: made.id)
         fixture.log.now = until
@@ -197,14 +198,14 @@ import Testing
         let id = try resolve()
         fixture.log.now = noon + .days(8)
         let newer = Epoch(incarnation: 1, term: Term(9))
-        try fixture.apply(.ownerBack(epoch: newer, principal: People.bo.id))
+        try fixture.apply(.assigneeBack(epoch: newer, user: People.bo.id))
         let now = fixture.log.now
         let commands: [ShardCommand] = [
             .sweep(epoch: firstEpoch, asOf: now, limit: 10),
             .beginNight(epoch: firstEpoch, night: 1, boundary: now),
             .archivePage(epoch: firstEpoch, night: 1, boundary: now, limit: 10),
-            .ownerGone(epoch: firstEpoch, principal: People.anna.id, limit: 10),
-            .ownerBack(epoch: firstEpoch, principal: People.anna.id),
+            .assigneeGone(epoch: firstEpoch, user: People.anna.id, limit: 10),
+            .assigneeBack(epoch: firstEpoch, user: People.anna.id),
         ]
         for command in commands {
             #expect(try fixture.apply(command) == .refused(.staleEpoch))
@@ -224,7 +225,7 @@ import Testing
         for command: ShardCommand in [
             .sweep(epoch: firstEpoch, asOf: noon, limit: limit),
             .archivePage(epoch: firstEpoch, night: 0, boundary: .zero, limit: limit),
-            .ownerGone(epoch: firstEpoch, principal: People.anna.id, limit: limit),
+            .assigneeGone(epoch: firstEpoch, user: People.anna.id, limit: limit),
         ] {
             guard case .refused(.invalid(field: "limit", _)) = try fixture.apply(command) else {
                 Issue.record("\(command) with limit \(limit)")
@@ -235,13 +236,13 @@ import Testing
 
     @Test func sweepProcessesAMaximumSizePage() throws {
         for _ in 0..<StoreLimits.sweepPageMax + 1 {
-            let new = newCase(asOwner: true)
+            let new = newCase(asAssignee: true)
             fixture.log.add(command(People.anna, new))
         }
         let results = try fixture.applyPending()
         for result in results {
             guard case .answered(.accepted(let receipt), _) = result.outcome else { continue }
-            let action = CaseAction.proposeSolution(note: "n", message: "m")
+            let action = CaseAction.resolve(note: "n", message: "m")
             fixture.log.add(command(People.anna, action, on: receipt.id))
         }
         try fixture.applyPending()
@@ -252,16 +253,16 @@ import Testing
         #expect(try sweep(limit: limit) == .swept(count: 1, more: false, nextDueAt: nil))
     }
 
-    @Test func removedOwnersLiveCasesAreReleased() throws {
+    @Test func removedAssigneesLiveCasesAreReleased() throws {
         var ids: [CaseID] = []
         for _ in 0..<3 {
-            ids.append(try fixture.succeed(People.anna, newCase(asOwner: true)).id)
+            ids.append(try fixture.succeed(People.anna, newCase(asAssignee: true)).id)
         }
         let resolved = try resolve()
-        let other = try fixture.succeed(People.bo, newCase(asOwner: true)).id
-        let gone = ShardCommand.ownerGone(
+        let other = try fixture.succeed(People.bo, newCase(asAssignee: true)).id
+        let gone = ShardCommand.assigneeGone(
             epoch: firstEpoch,
-            principal: People.anna.id,
+            user: People.anna.id,
             limit: 2
         )
         guard case .swept(2, true, _) = try fixture.apply(gone),
@@ -272,15 +273,15 @@ import Testing
             return
         }
         #expect(try ids.map { try fixture.record($0).status } == [.new, .new, .new])
-        #expect(try fixture.record(other).owner == People.bo.id)
-        // Commands that were in flight when Anna was removed can't make her an owner, regardless of
+        #expect(try fixture.record(other).assignee == People.bo.id)
+        // Commands that were in flight when Anna was removed can't make her an assignee, regardless of
         // who sent them.
         let late: [(Actor, CaseAction, CaseID?)] = [
             (People.anna, .assignToMe, ids[0]),
             (People.boss, .assign(People.facts(People.anna)), ids[0]),
             (People.boss, .transferToAgent(People.facts(People.anna), reason: "r"), other),
-            (People.anna, newCase(asOwner: true), nil),
-            (People.anna, .comment(CaseMessage(text: "bye")), ids[0]),
+            (People.anna, newCase(asAssignee: true), nil),
+            (People.anna, .reply(CaseMessage(text: "bye")), ids[0]),
         ]
         for (who, action, id) in late {
             let answer = try fixture.act(who, action, on: id)
@@ -295,14 +296,14 @@ import Testing
                 "\(action.name)"
             )
         }
-        // A resolved case keeps its owner even after that agent is removed. If the case is
+        // A resolved case keeps its assignee even after that agent is removed. If the case is
         // reopened, it returns to the queue.
         try fixture.reopen()
         try fixture.succeed(People.kim, .rejectSolution(reason: "no"), on: resolved)
         #expect(try fixture.record(resolved).status == .new)
-        try fixture.apply(.ownerBack(epoch: firstEpoch, principal: People.anna.id))
+        try fixture.apply(.assigneeBack(epoch: firstEpoch, user: People.anna.id))
         let again = try resolve()
         try fixture.succeed(People.kim, .rejectSolution(reason: "no"), on: again)
-        #expect(try fixture.record(again).owner == People.anna.id)
+        #expect(try fixture.record(again).assignee == People.anna.id)
     }
 }

@@ -16,8 +16,8 @@ import Testing
         _ token: String
     ) async throws -> String {
         try await node.create("hello", token: token) {
-            ($0.requester, $0.queue) = (Requester(address: address), queue)
-        }.caseIDText
+            ($0.requester, $0.queue) = (Requester(email: address), queue)
+        }.idText
     }
 
     private func get(
@@ -42,9 +42,9 @@ import Testing
             let mail =
                 "From: eve@example.com\r\nCc: spy@example.com\r\nSubject: [Case \(id)]\r\n\r\n\(text)\r\n"
             let joined = try await node.call(IntakeMethods.submit, token: sam) {
-                $0.contact = .mail(Array(mail.utf8))
+                $0.contact = .email(Array(mail.utf8))
             }
-            #expect(joined.caseIDText == id)
+            #expect(joined.idText == id)
             return try await node.get(id, token: sam).status
         }
         #expect(try await statusAfterEmail("as a stranger") == .pending)
@@ -54,7 +54,7 @@ import Testing
         #expect(try await statusAfterEmail("from the profile's other address") == .pending)
 
         let record = try await node.get(id, token: sam)
-        #expect(record.requester.principal.rawValue == "rolf" && record.copies.isEmpty)
+        #expect(record.requester.identity.rawValue == "rolf" && record.cc.isEmpty)
         #expect(await refusal { try await node.get(id, token: eve) }?.code == .notFound)
         #expect(try await node.call(CasesMethods.list, token: eve).cases.isEmpty)
         let robot = try await node.add("robot", .aiAgent) { $0.queues = ["default"] }
@@ -91,15 +91,15 @@ import Testing
             await refusal { try await get(node, "ann@work.example", quality) }?.code == .notFound
         )
         #expect(
-            try await node.call(CustomersMethods.find, token: eva) { $0.words = "ann@" }.customers
-                .map(\.addresses) == [["ann@home.example"]]
+            try await node.call(CustomersMethods.search, token: eva) { $0.query = "ann@" }.customers
+                .map(\.emails) == [["ann@home.example"]]
         )
 
-        try await node.call(CustomersMethods.change, token: eva) {
+        try await node.call(CustomersMethods.update, token: eva) {
             ($0.customer, $0.addIdentities) = (own, ["ann@work.example"])
         }
         let desk = try await node.call(CasesMethods.desk, token: eva) { $0.caseIDText = own }
-        #expect(desk.customer?.addresses == ["ann@home.example", "ann@work.example"])
+        #expect(desk.customer?.emails == ["ann@home.example", "ann@work.example"])
         #expect(desk.customersCases.cases.map(\.idText) == [own] && desk.otherTeamsCaseCount == 3)
         // A case of her own under that address opens nothing either.
         let made = try await create(node, for: "ann@work.example", eva)
@@ -122,10 +122,10 @@ import Testing
     @Test func anErasureReachesTheHistoryOfAProfileThatOnceHadTheAddress() async throws {
         let node = try await RunningNode.start { $0.shardCount = 4 }
         let sam = try await node.add("sam", .supervisor)
-        try await node.call(CustomersMethods.change, token: sam) {
+        try await node.call(CustomersMethods.update, token: sam) {
             ($0.customer, $0.addIdentities) = ("ann@example.com", ["bo@example.com"])
         }
-        try await node.call(CustomersMethods.change, token: sam) {
+        try await node.call(CustomersMethods.update, token: sam) {
             ($0.customer, $0.removeIdentities) = ("ann@example.com", ["bo@example.com"])
         }
         func history() async throws -> [String] {
@@ -183,7 +183,7 @@ import Testing
         #expect(second.erased == 2 && second.done)
         #expect(await refusal { try await get(node, "a@example.com", sam) }?.code == .notFound)
 
-        let named = try await node.create("only a name", token: sam).caseIDText
+        let named = try await node.create("only a name", token: sam).idText
         let refused = await refusal {
             try await node.call(CustomersMethods.erase, token: sam) { $0.customer = named }
         }

@@ -25,13 +25,13 @@ import Testing
     @Test func oldestWatchIsEvictedAtThePerCallerLimit() {
         var places = WatchSlots()
         let evas = (0..<WatchSlots.callerMax).map { _ in
-            places.begin(PrincipalID("eva"), isCustomer: false).id
+            places.begin(UserID("eva"), isCustomer: false).id
         }
-        #expect(places.begin(PrincipalID("sam"), isCustomer: false).leaver == nil)
-        #expect(places.begin(PrincipalID("eva"), isCustomer: false).leaver == evas[0])
+        #expect(places.begin(UserID("sam"), isCustomer: false).leaver == nil)
+        #expect(places.begin(UserID("eva"), isCustomer: false).leaver == evas[0])
         places.end(evas[0])
         places.end(evas[1])
-        #expect(places.begin(PrincipalID("eva"), isCustomer: false).leaver == nil)
+        #expect(places.begin(UserID("eva"), isCustomer: false).leaver == nil)
         for id in evas { places.end(id) }
         #expect(places.count == 3)
     }
@@ -41,32 +41,32 @@ import Testing
         func fill(_ role: String, isCustomer: Bool) -> [UInt64] {
             var ids: [UInt64] = []
             while places.count < WatchSlots.nodeMax {
-                let name = PrincipalID("\(role) \(ids.count / WatchSlots.callerMax)")
+                let name = UserID("\(role) \(ids.count / WatchSlots.callerMax)")
                 ids.append(places.begin(name, isCustomer: isCustomer).id)
             }
             return ids
         }
-        let eva = places.begin(PrincipalID("eva"), isCustomer: false).id
+        let eva = places.begin(UserID("eva"), isCustomer: false).id
         let customers = fill("customer", isCustomer: true)
-        #expect(places.begin(PrincipalID("sam"), isCustomer: false).leaver == customers[0])
+        #expect(places.begin(UserID("sam"), isCustomer: false).leaver == customers[0])
         places.end(customers[0])
-        let ann = places.begin(PrincipalID("ann"), isCustomer: true)
+        let ann = places.begin(UserID("ann"), isCustomer: true)
         #expect(ann.leaver == customers[1])
         for id in customers + [ann.id] { places.end(id) }
         _ = fill("agent", isCustomer: false)
-        let late = places.begin(PrincipalID("late"), isCustomer: true)
+        let late = places.begin(UserID("late"), isCustomer: true)
         #expect(late.leaver == late.id, "a customer takes nothing from staff")
         places.end(late.id)
-        #expect(places.begin(PrincipalID("kim"), isCustomer: false).leaver == eva)
+        #expect(places.begin(UserID("kim"), isCustomer: false).leaver == eva)
     }
 
     @Test func theAddressWithTheMostWatchesGivesWayFirst() {
         var places = WatchSlots()
         let ids = (0..<WatchSlots.nodeMax).map {
-            places.begin(PrincipalID("\($0)"), isCustomer: true, network: $0 < 2 ? "few" : "many")
+            places.begin(UserID("\($0)"), isCustomer: true, network: $0 < 2 ? "few" : "many")
                 .id
         }
-        #expect(places.begin(PrincipalID("ann"), isCustomer: true).leaver == ids[2])
+        #expect(places.begin(UserID("ann"), isCustomer: true).leaver == ids[2])
     }
 }
 
@@ -78,11 +78,11 @@ import Testing
     @Test func batchedChangesShareOneResumeToken() async throws {
         let node = try await RunningNode.start()
         let boss = try await node.add("sanna", .supervisor)
-        let stream = try node.watch(.with { $0.gatherMs = 300 }, token: boss)
+        let stream = try node.watch(.with { $0.batchMs = 300 }, token: boss)
         var reader = stream.messages.makeAsyncIterator()
         let first = try #require(try await reader.next())
         #expect(try WatchEvent(decoding: first, from: .response).heartbeat)
-        let one = try await node.create("one", token: boss).caseIDText
+        let one = try await node.create("one", token: boss).idText
         let take = ExecuteRequest.Action.assignToMe(.init())
         _ = try await node.execute(one, take, token: boss)
         _ = try await node.execute(one, .note(.with { $0.text = "mine" }), token: boss)
@@ -94,20 +94,20 @@ import Testing
             token = event.resumeToken
         }
         stream.cancel()
-        #expect(events.allSatisfy { $0.resumeToken.isEmpty && $0.caseIDText == one })
+        #expect(events.allSatisfy { $0.resumeToken.isEmpty && $0.idText == one })
         #expect(events.map(\.version) == [1, 2, 3])
         #expect(events.map { $0.before != nil } == [true, true, false], "a note moves nothing")
-        #expect(events[0].before == WatchPlace(), "it was nowhere")
-        #expect(events[1].before?.status == .new && events[1].owner == "sanna")
+        #expect(events[0].before == PreviousState(), "it was nowhere")
+        #expect(events[1].before?.status == .new && events[1].assignee == "sanna")
         #expect(events[1].before?.queue == events[1].queue && !events[1].queue.isEmpty)
 
         let rest = try node.watch(.with { $0.resumeToken = token }, token: boss)
         var again = rest.messages.makeAsyncIterator()
-        let two = try await node.create("two", token: boss).caseIDText
+        let two = try await node.create("two", token: boss).idText
         while let bytes = try await again.next() {
             let event = try WatchEvent(decoding: bytes, from: .response)
             guard !event.heartbeat else { continue }
-            #expect(event.caseIDText == two, "all before it was told under the token")
+            #expect(event.idText == two, "all before it was told under the token")
             break
         }
         rest.cancel()
@@ -129,11 +129,11 @@ import Testing
         }
         let refused = try Refused(try #require(status))
         #expect(refused.code == .resourceExhausted && refused.detail.kind == "watch-replaced")
-        let case1 = try await node.create("one", token: boss).caseIDText
+        let case1 = try await node.create("one", token: boss).idText
         var reader = streams[1].messages.makeAsyncIterator()
         while let bytes = try await reader.next() {
             let event = try WatchEvent(decoding: bytes, from: .response)
-            if event.caseIDText == case1 { break }
+            if event.idText == case1 { break }
         }
         for stream in streams { stream.cancel() }
         try await node.stop()

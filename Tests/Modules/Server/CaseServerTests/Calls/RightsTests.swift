@@ -29,13 +29,13 @@ import Testing
         let submitted = try await node.call(IntakeMethods.submit, token: channel) {
             $0.contact = .call(Array(call.utf8))
         }
-        let id = submitted.caseIDText
-        let whole = try await node.call(CasesMethods.history, token: supervisor) {
+        let id = submitted.idText
+        let whole = try await node.call(CasesMethods.listEntries, token: supervisor) {
             $0.caseIDText = id
         }
         for (token, isStaff) in [(rolf, false), (supervisor, true)] {
             let shown = try await node.get(id, token: token)
-            let history = try await node.call(CasesMethods.history, token: token) {
+            let history = try await node.call(CasesMethods.listEntries, token: token) {
                 $0.caseIDText = id
             }
             #expect(!history.entries.isEmpty)
@@ -44,7 +44,7 @@ import Testing
             var records = 0
             for entry in whole.entries {
                 let refused = await refusal {
-                    try await node.call(CasesMethods.getRaw, token: token) {
+                    try await node.call(CasesMethods.getOriginalEmail, token: token) {
                         $0.caseIDText = id
                         $0.entry = entry.number
                     }
@@ -56,21 +56,21 @@ import Testing
         try await node.stop()
     }
 
-    @Test func uploadsAreOwnerOnlyAndTheDeskIsStaffOnly() async throws {
+    @Test func uploadsAreAssigneeOnlyAndTheDeskIsStaffOnly() async throws {
         let node = try await RunningNode.start { $0.shardCount = 1 }
         let (rolf, eve) = try await (node.add("rolf", .requester), node.add("eve", .requester))
-        let file = try await node.call(CasesMethods.upload, token: rolf) {
+        let file = try await node.call(CasesMethods.uploadAttachment, token: rolf) {
             ($0.createKey, $0.fileName, $0.content) = ("k", "a.txt", [1])
         }.token
         let stolen = await refusal {
-            try await node.create("mine", token: eve) { $0.files = [file] }
+            try await node.create("mine", token: eve) { $0.attachments = [file] }
         }
         #expect(stolen?.detail.field == "files")
-        let id = try await node.create("hello", token: rolf, key: "k") { $0.files = [file] }
-            .caseIDText
+        let id = try await node.create("hello", token: rolf, key: "k") { $0.attachments = [file] }
+            .idText
         for (token, code) in [(rolf, nil), (eve, RPCStatusCode.notFound)] {
             let read = await refusal {
-                try await node.call(CasesMethods.getFile, token: token) {
+                try await node.call(CasesMethods.getAttachment, token: token) {
                     ($0.caseIDText, $0.entry) = (id, 1)
                 }
             }
@@ -106,7 +106,7 @@ import Testing
         let node = try await RunningNode.start()
         let channel = try await node.add("mailbox", .intake)
         let methods = try Self.methods()
-        #expect(methods.count > 25 && methods.contains("Cases/History"))
+        #expect(methods.count > 25 && methods.contains("Cases/ListEntries"))
         for method in methods where method != "Intake/Submit" {
             let refused = await refusal {
                 let _: Case = try await node.call(method, GetRequest(), token: channel)
@@ -122,15 +122,16 @@ import Testing
         let node = try await RunningNode.start()
         let requester = try await node.add("rolf", .requester)
         let agent = try await node.add("eva", .agent, teams: ["default"])
-        let id = try await node.create("hello", token: requester).caseIDText
+        let id = try await node.create("hello", token: requester).idText
         let reply = PutSavedReplyRequest.with {
-            $0.reply.name = "hello"
-            $0.reply.text = "Hello!"
+            $0.savedReply.name = "hello"
+            $0.savedReply.text = "Hello!"
         }
         let calls: [(method: String, request: any CallMessage, isForAgents: Bool)] = [
-            ("Cases/Look", GetRequest.with { $0.caseIDText = id }, true),
+            ("Cases/View", GetRequest.with { $0.caseIDText = id }, true),
             ("Directory/ListSavedReplies", ListDirectoryRequest(), true),
-            ("Directory/Board", BoardRequest(), true), ("Directory/PutSavedReply", reply, false),
+            ("Directory/GetDashboard", GetDashboardRequest(), true),
+            ("Directory/PutSavedReply", reply, false),
             ("Cases/Report", ReportRequest(), false),
             ("Cases/ReportCases", ReportCasesRequest(), false),
         ]
@@ -161,7 +162,7 @@ import Testing
         let clock = ContinuousClock()
         for isRevoked in [true, false] {
             let issued = try await node.call(DirectoryMethods.issueToken) {
-                $0.principal = "olle"
+                $0.user = "olle"
                 if !isRevoked { $0.lifetime = "2s" }
             }
             let stream = try node.watch(WatchRequest(), token: issued.secret)
@@ -184,7 +185,7 @@ import Testing
         let supervisor = try await node.add("sanna", .supervisor)
         let requester = try await node.add("rolf", .requester)
         try await node.set("requester-rate", to: "1")
-        let id = try await node.create("hello", token: requester).caseIDText
+        let id = try await node.create("hello", token: requester).idText
         var refused: Refused?
         var calls = 1
         while refused == nil, calls < 1_000 {
@@ -192,7 +193,7 @@ import Testing
             refused = await refusal { try await node.get(id, token: requester) }
         }
         #expect(calls >= 10 && refused?.code == .resourceExhausted)
-        #expect(refused?.detail.kind == "too-many-calls")
+        #expect(refused?.detail.kind == "rate-limited")
         #expect((1...1_100).contains(refused?.detail.retryAfterMs ?? 0))
         _ = try await node.get(id, token: supervisor)
         try await node.stop()

@@ -35,11 +35,11 @@ import Testing
                         $0.title = title
                         $0.queue = queue
                         $0.requester = .init(
-                            principal: .init(name),
+                            identity: .init(name),
                             name: name,
                             phone: name == "ann" ? "+46701234567" : ""
                         )
-                    }.caseIDText
+                    }.idText
             }
         }
 
@@ -61,7 +61,7 @@ import Testing
             _ change: (inout ListRequest) -> Void = { _ in }
         ) async throws -> [Case] {
             let page = try await node.call(CasesMethods.list, token: token, change)
-            #expect(page.nextPageToken.isEmpty && page.reach == nil)
+            #expect(page.nextPageToken.isEmpty && page.searchProgress == nil)
             return page.cases
         }
     }
@@ -93,14 +93,14 @@ import Testing
         ]
         func titles(_ cases: [Case]) -> [String] { cases.map(\.title) }
         for (place, person) in people.enumerated() {
-            let found = try await centre.list(person.token) { $0.words = "LAMP" }
+            let found = try await centre.list(person.token) { $0.query = "LAMP" }
             #expect(titles(found) == person.words, "\(place)")
             let theirs = try await centre.list(person.token) { $0.requester = "ann" }
             #expect(titles(theirs) == person.ofAnn, "\(place)")
-            let byNumber = try await centre.list(person.token) { $0.words = "070-123 45 67" }
+            let byNumber = try await centre.list(person.token) { $0.query = "070-123 45 67" }
             #expect(titles(byNumber) == person.ofAnn, "\(place)")
         }
-        let own = try await centre.list(centre.ann) { $0.order = .liveFirst }
+        let own = try await centre.list(centre.ann) { $0.order = .activeFirst }
         #expect(titles(own) == ["Lamp live", "Lamp ended"])
         #expect(own.last?.status == .archived && own.last?.closedAtMs ?? 0 > 0)
         // A work list, such as a queue's list, excludes archived cases.
@@ -113,7 +113,7 @@ import Testing
             (centre.boss, ["Lamp ended"]), (people[1].token, []),
             (people[3].token, []),
         ] {
-            #expect(titles(try await centre.list(token) { $0.words = id.lowercased() }) == expected)
+            #expect(titles(try await centre.list(token) { $0.query = id.lowercased() }) == expected)
         }
         try await node.stop()
     }

@@ -12,18 +12,18 @@ import Testing
 @Suite(.short, .timeLimit(.minutes(2))) struct ServiceLevelsTests {
 
     private func make(_ node: RunningNode, _ token: String) async throws -> String {
-        try await node.create("The door is stuck.", token: token) { $0.queue = "quick" }.caseIDText
+        try await node.create("The door is stuck.", token: token) { $0.queue = "quick" }.idText
     }
 
     /// Lists the cases for which the calling supervisor was alerted to help, as casectl and the web
     /// UI do.
     private func needHelp(_ node: RunningNode, _ token: String) async throws -> [String] {
-        try await node.call(CasesMethods.list, token: token) { $0.needsHelpFrom = "me" }.cases.map(
+        try await node.call(CasesMethods.list, token: token) { $0.alerted = "me" }.cases.map(
             \.idText
         )
     }
 
-    /// A case that misses its deadline stays with its owner. The supervisors named by its queue are
+    /// A case that misses its deadline stays with its assignee. The supervisors named by its queue are
     /// notified once.
     @Test func missedDeadlineAlertsSupervisors() async throws {
         let node = try await RunningNode.start()
@@ -31,30 +31,34 @@ import Testing
         let other = try await node.add("sven", .supervisor, teams: ["default"])
         let eva = try await node.add("eva", .agent, teams: ["default"])
         try await node.putQueue("quick") {
-            $0[.sla] = "first_response 2s, resolution 2d"
-            $0.callsForHelp = true
-            $0.helpers = ["sanna"]
+            $0[.slaTargets] = "first_response 2s, resolution 2d"
+            $0.alertWhenOverdue = true
+            $0.supervisors = ["sanna"]
         }
         let id = try await make(node, boss)
-        _ = try await node.execute(id, .assignToMe(TakeAction()), token: eva)
+        _ = try await node.execute(id, .assignToMe(AssignToMeAction()), token: eva)
         let made = try await node.get(id, token: eva)
-        #expect(made.answerDueMs == made.createdAtMs + 2_000)
-        #expect(made.solutionDueMs == made.createdAtMs + 172_800_000)
-        try await eventually { try await !node.get(id, token: eva).helpCalls.isEmpty }
+        #expect(made.responseDueAtMs == made.createdAtMs + 2_000)
+        #expect(made.resolutionDueAtMs == made.createdAtMs + 172_800_000)
+        try await eventually { try await !node.get(id, token: eva).alerts.isEmpty }
         let late = try await node.get(id, token: eva)
-        #expect(late.status == .open && late.owner == "eva" && late.helpCalls.count == 1)
-        #expect(late.helpCalls[0].reason == .answerLate)
-        #expect(late.helpCalls[0].sinceMs >= made.answerDueMs)
+        #expect(late.status == .open && late.assignee == "eva" && late.alerts.count == 1)
+        #expect(late.alerts[0].reason == .responseOverdue)
+        #expect(late.alerts[0].sinceMs >= made.responseDueAtMs)
         #expect(try await needHelp(node, boss) == [id])
         #expect(try await needHelp(node, other).isEmpty)
-        let history = try await node.call(CasesMethods.history, token: boss) { $0.caseIDText = id }
+        let history = try await node.call(CasesMethods.listEntries, token: boss) {
+            $0.caseIDText = id
+        }
         let marks = history.entries.filter { $0.field == "service-level" }
         #expect(marks.map(\.newValue) == ["nearly late", "late"])
         let list = try await node.call(CasesMethods.list, token: boss) { $0.order = .due }
-        let times = list.cases.map { $0.answerDueMs == 0 ? $0.solutionDueMs : $0.answerDueMs }
+        let times = list.cases.map {
+            $0.responseDueAtMs == 0 ? $0.resolutionDueAtMs : $0.responseDueAtMs
+        }
         #expect(times.count > 0 && times == times.sorted())
-        // The owner's reply clears the alert to supervisors.
-        _ = try await node.execute(id, .comment(.with { $0.text = "We look." }), token: eva)
+        // The assignee's reply clears the alert to supervisors.
+        _ = try await node.execute(id, .reply(.with { $0.text = "We look." }), token: eva)
         #expect(try await needHelp(node, boss).isEmpty)
         try await node.stop()
     }
@@ -67,10 +71,10 @@ import Testing
         let eva = try await node.add("eva", .agent, teams: ["default"])
         let made = try await node.create("Water everywhere!", token: boss) { $0.priority = .urgent }
         try await eventually { try await !needHelp(node, boss).isEmpty }
-        _ = try await node.execute(made.caseIDText, .assignToMe(TakeAction()), token: eva)
-        _ = try await node.execute(made.caseIDText, .helped(EmptyAction()), token: boss)
-        let found = try await node.get(made.caseIDText, token: boss)
-        #expect(found.status == .open && found.owner == "eva" && found.helpCalls.isEmpty)
+        _ = try await node.execute(made.idText, .assignToMe(AssignToMeAction()), token: eva)
+        _ = try await node.execute(made.idText, .dismissAlert(EmptyAction()), token: boss)
+        let found = try await node.get(made.idText, token: boss)
+        #expect(found.status == .open && found.assignee == "eva" && found.alerts.isEmpty)
         try await node.stop()
     }
 
@@ -89,9 +93,9 @@ import Testing
         try await node.stop()
     }
 
-    /// An absent owner loses a case whose customer is waiting. An owner who is present keeps the
+    /// An absent assignee loses a case whose customer is waiting. An assignee who is present keeps the
     /// case.
-    @Test func absentOwnerLosesCasesWithAWaitingCustomer() async throws {
+    @Test func absentAssigneeLosesCasesWithAWaitingCustomer() async throws {
         let node = try await RunningNode.start()
         let boss = try await node.add("sanna", .supervisor)
         let (eva, bo) = (
@@ -101,33 +105,36 @@ import Testing
         try await node.putQueue("quick")
         let ids = [try await make(node, boss), try await make(node, boss)]
         for (id, agent, presence) in [(ids[0], eva, Presence.offline), (ids[1], bo, .available)] {
-            _ = try await node.execute(id, .assignToMe(TakeAction()), token: agent)
+            _ = try await node.execute(id, .assignToMe(AssignToMeAction()), token: agent)
             try await node.call(DirectoryMethods.setPresence, token: agent) {
                 $0.presence = presence
             }
         }
         // Shorten the time only now, because Bo too was absent when he took his case.
-        try await node.putQueue("quick") { $0.absentTime = "1s" }
+        try await node.putQueue("quick") { $0.unassignAfter = "1s" }
         // Eva's case goes to Bo, who is present.
-        try await eventually { try await node.get(ids[0], token: boss).owner != "eva" }
-        let history = try await node.call(CasesMethods.history, token: boss) {
+        try await eventually { try await node.get(ids[0], token: boss).assignee != "eva" }
+        let history = try await node.call(CasesMethods.listEntries, token: boss) {
             $0.caseIDText = ids[0]
         }
         #expect(history.entries.contains { $0.text == OverdueCases.note })
-        #expect(try await node.get(ids[1], token: boss).owner == "bo")
+        #expect(try await node.get(ids[1], token: boss).assignee == "bo")
         try await node.stop()
     }
 
     @Test func invalidQueueSettingsNameTheField() async throws {
         let node = try await RunningNode.start()
         let mistakes: [(field: String, change: (inout Queue) -> Void)] = [
-            ("queue.sla_targets[1].within", { $0[.sla] = "resolution 2d, first_response soon" }),
+            (
+                "queue.sla_targets[1].within",
+                { $0[.slaTargets] = "resolution 2d, first_response soon" }
+            ),
             ("queue.sla_targets[0].metric", { $0.slaTargets = [.with { $0.within = "1h" }] }),
             ("queue.no_sla", { ($0.slaTargets, $0.noSla) = ([SLATarget()], true) }),
-            ("queue.sla_targets[1]", { $0[.sla] = "resolution 2d, resolution 1h" }),
-            ("queue.hours", { $0.hours = "weekdays 9-17" }),
+            ("queue.sla_targets[1]", { $0[.slaTargets] = "resolution 2d, resolution 1h" }),
+            ("queue.hours", { $0.businessHours = "weekdays 9-17" }),
             ("queue.holidays[0]", { $0.holidays = ["Christmas"] }),
-            ("queue.zone", { $0.zone = "Europe/Atlantis" }),
+            ("queue.zone", { $0.timeZone = "Europe/Atlantis" }),
         ]
         for (field, change) in mistakes {
             let refused = await refusal { try await node.putQueue("quick", change) }

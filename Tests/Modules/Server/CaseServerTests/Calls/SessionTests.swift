@@ -37,8 +37,8 @@ import Testing
 
     private func link(_ node: RunningNode, for name: String) async throws -> String {
         let issued = try await node.call(DirectoryMethods.issueToken) {
-            $0.principal = name
-            $0.signsInOnce = true
+            $0.user = name
+            $0.singleUse = true
         }
         #expect(issued.expiresAtMs > 0)
         return issued.secret
@@ -96,7 +96,7 @@ import Testing
         let first = try #require(tokens.tokens.first { $0.kind == .node })
         func revoke() async throws {
             try await node.call(DirectoryMethods.revokeToken, token: session.secret) {
-                $0.name = first.tokenID
+                $0.name = first.id
             }
         }
         let refused = await refusal { try await revoke() }

@@ -37,7 +37,7 @@ import Testing
 
     @Test func unknownFieldIsRefusedInQueriesSkippedInResults() throws {
         let question = [UInt8(ReadFeed.fieldNumber << 3 | 2), 3] + unknown
-        let fault = #expect(throws: ProtoDecodingError.self) { try ForeignQuery(question) }
+        let fault = #expect(throws: ProtoDecodingError.self) { try ForwardedQuery(question) }
         #expect(fault?.reason == "ReadFeed: field 99 is unknown to this program")
         #expect(try ReadFeedBounds.answer(in: [0x12, 5, 0x10, 7] + unknown + unknown).last == 7)
     }

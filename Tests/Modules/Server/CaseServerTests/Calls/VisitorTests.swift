@@ -16,17 +16,19 @@ import Testing
         let node = try await RunningNode.start()
         try await node.addWidget()
         try await node.set("visitor-cases", to: "2")
-        let first = try await node.begin { $0.key = key }
+        let first = try await node.begin { $0.idempotencyKey = key }
         let form = try await node.begin {
-            ($0.key, $0.form, $0.address) = (key, true, "a@b.example")
+            ($0.idempotencyKey, $0.form, $0.email) = (key, true, "a@b.example")
         }
-        #expect(form.caseIDText != first.caseIDText && form.token.isEmpty)
+        #expect(form.idText != first.idText && form.token.isEmpty)
         // The address is at its limit by now.
-        let again = try await node.begin { ($0.key, $0.language) = (key, "sv") }
-        #expect(again.caseIDText == first.caseIDText)
-        let entries = try await node.history(first.caseIDText, token: again.token)
+        let again = try await node.begin { ($0.idempotencyKey, $0.language) = (key, "sv") }
+        #expect(again.idText == first.idText)
+        let entries = try await node.history(first.idText, token: again.token)
         #expect(entries.map(\.text) == ["My parcel is late"] && entries[0].chat.isEmpty)
-        let other = await refusal { try await node.begin("Something else") { $0.key = key } }
+        let other = await refusal {
+            try await node.begin("Something else") { $0.idempotencyKey = key }
+        }
         #expect(other?.detail.kind == "key-reused")
         try await node.stop()
     }
@@ -36,14 +38,15 @@ import Testing
         try await node.addWidget()
         try await node.putQueue("default") { $0.addresses = ["help@example.com"] }
         try await node.set("visitor-cases", to: "1")
-        let changes: [(field: String, (inout BeginRequest) -> Void)] = [
-            ("widget", { $0.widget = "other" }), ("key", { $0.key = String(key.dropLast()) }),
+        let changes: [(field: String, (inout StartRequest) -> Void)] = [
+            ("widget", { $0.widget = "other" }),
+            ("key", { $0.idempotencyKey = String(key.dropLast()) }),
             ("text", { $0.text = " \n\u{0}" }),
             ("text", { $0.text = String(repeating: "ö", count: 2_049) }),
             ("name", { $0.name = String(repeating: "n", count: 321) }),
-            ("address", { $0.address = "ann@example.com\r\nBcc: eve@example.com" }),
-            ("address", { $0.address = "help+1@example.com" }), ("address", { $0.form = true }),
-            ("files", { $0.files = ["AAAA"] }),
+            ("address", { $0.email = "ann@example.com\r\nBcc: eve@example.com" }),
+            ("address", { $0.email = "help+1@example.com" }), ("address", { $0.form = true }),
+            ("files", { $0.attachments = ["AAAA"] }),
         ]
         for (field, change) in changes {
             #expect(await refusal { try await node.begin("Hi", change) }?.detail.field == field)
@@ -56,16 +59,16 @@ import Testing
         let node = try await RunningNode.start()
         let signingKey = try await node.addWidget()
         let ann = try await node.add("ann", .requester)
-        let secret = try await node.create("Ann's secret", token: ann).caseIDText
-        let typed = try await node.begin { ($0.name, $0.address) = ("Ann", "ann@example.com") }
+        let secret = try await node.create("Ann's secret", token: ann).idText
+        let typed = try await node.begin { ($0.name, $0.email) = ("Ann", "ann@example.com") }
         let signed = try await node.begin { ($0.name, $0.identity) = ("Eve", jwt(key: signingKey)) }
         let hers = try await node.call(CasesMethods.list, token: ann).cases
-        #expect(Set(hers.map(\.idText)) == [secret, signed.caseIDText])
-        let record = try await node.get(signed.caseIDText, token: signed.token)
+        #expect(Set(hers.map(\.idText)) == [secret, signed.idText])
+        let record = try await node.get(signed.idText, token: signed.token)
         #expect(record.requester.name == "Ann Lind" && record.visitor?.signedAs == "u7")
         for (own, other) in [(typed, signed), (signed, typed)] {
             try await node.send("Any news?", token: own.token)
-            for id in [secret, other.caseIDText] {
+            for id in [secret, other.idText] {
                 #expect(
                     await refusal { try await node.get(id, token: own.token) }?.code == .notFound
                 )
@@ -110,7 +113,7 @@ import Testing
         }
         try await node.begin { $0.identity = jwt(key: key) }
         let shown = try await (
-            node.call(DirectoryMethods.listWidgets), node.call(DirectoryMethods.changes)
+            node.call(DirectoryMethods.listWidgets), node.call(DirectoryMethods.listAuditLog)
         )
         #expect(!"\(shown)".contains(key))
         let byStaff = await refusal {
@@ -124,26 +127,28 @@ import Testing
         let node = try await RunningNode.start()
         let boss = try await node.add("sanna", .supervisor)
         try await node.addWidget()
-        let (first, second) = try await (node.begin { $0.key = key }, node.begin())
+        let (first, second) = try await (node.begin { $0.idempotencyKey = key }, node.begin())
         // The first address is the visitor's own, as far as staff know. The next is another's.
         for name in ["ann", "ben"] {
             try await node.send("I am \(name)", token: first.token)
             let update = UpdateAction.with {
-                ($0.requesterName, $0.requesterAddress) = (name, "\(name)@example.com")
+                ($0.requesterName, $0.requesterEmail) = (name, "\(name)@example.com")
             }
-            _ = try await node.execute(first.caseIDText, .update(update), token: boss)
+            _ = try await node.execute(first.idText, .update(update), token: boss)
         }
         #expect(await refusal { try await node.send("Hi", token: first.token) }?.code == .notFound)
-        #expect(await refusal { try await node.begin { $0.key = key } }?.code == .notFound)
+        #expect(
+            await refusal { try await node.begin { $0.idempotencyKey = key } }?.code == .notFound
+        )
         try await node.send("Hi", token: second.token)
         try await node.call(DirectoryMethods.removeWidget) { $0.name = "shop" }
-        let refused = await refusal { try await node.get(second.caseIDText, token: second.token) }
+        let refused = await refusal { try await node.get(second.idText, token: second.token) }
         #expect(refused?.code == .unauthenticated)
         try await node.addWidget()
-        let revived = await refusal { try await node.get(second.caseIDText, token: second.token) }
+        let revived = await refusal { try await node.get(second.idText, token: second.token) }
         #expect(revived?.code == .unauthenticated)
-        let third = try await node.begin { $0.key = key }
-        #expect(third.caseIDText != first.caseIDText)
+        let third = try await node.begin { $0.idempotencyKey = key }
+        #expect(third.idText != first.idText)
         try await node.addWidget()  // A change of the widget ends no chat.
         try await node.send("Hi", token: third.token)
         try await node.stop()
@@ -157,27 +162,27 @@ import Testing
         var titles: [String] = []
         for line in ["4711", "My parcel is late", "It has a lamp in it"] {
             try await node.send(line, token: chat.token)
-            titles.append(try await node.get(chat.caseIDText, token: boss).title)
+            titles.append(try await node.get(chat.idText, token: boss).title)
         }
         #expect(titles == ["Chat with Ann", "My parcel is late", "My parcel is late"])
         _ = try await node.execute(
-            renamed.caseIDText,
+            renamed.idText,
             .update(.with { $0.title = "VIP" }),
             token: boss
         )
         try await node.send("My parcel is late", token: renamed.token)
-        #expect(try await node.get(renamed.caseIDText, token: boss).title == "VIP")
+        #expect(try await node.get(renamed.idText, token: boss).title == "VIP")
         try await node.stop()
     }
 
     @Test func linesAfterClosingMakeOneFollowUpAndArriveOnce() async throws {
         let node = try await RunningNode.start()
         try await node.addWidget()
-        let chat = try await node.begin { $0.address = "ann@example.com" }
-        let file = try await node.call(CasesMethods.upload, token: chat.token) {
-            ($0.caseIDText, $0.fileName, $0.content) = (chat.caseIDText, "a.txt", [65])
+        let chat = try await node.begin { $0.email = "ann@example.com" }
+        let file = try await node.call(CasesMethods.uploadAttachment, token: chat.token) {
+            ($0.caseIDText, $0.fileName, $0.content) = (chat.idText, "a.txt", [65])
         }.token
-        _ = try await node.execute(chat.caseIDText, .close(.init()), token: chat.token)
+        _ = try await node.execute(chat.idText, .close(.init()), token: chat.token)
         var receipts: [VisitorReceipt] = []
         for _ in 0..<2 {
             async let words = node.send("It broke again", key: "a", token: chat.token)
@@ -185,21 +190,21 @@ import Testing
             receipts += try await [words, picture]
         }
         let next = receipts[0]
-        #expect(Set(receipts.map(\.caseIDText)) == [next.caseIDText])
+        #expect(Set(receipts.map(\.idText)) == [next.idText])
         #expect(receipts[..<2].map(\.version) == receipts[2...].map(\.version))
-        let said = try await node.history(next.caseIDText, token: next.token)
-            .filter { $0.kind == .created || $0.kind == .comment }
+        let said = try await node.history(next.idText, token: next.token)
+            .filter { $0.kind == .created || $0.kind == .reply }
             .map { $0.text + $0.attachments.map(\.fileName).joined() }
         #expect(said.sorted() == ["It broke again", "a.txt"])
-        let record = try await node.get(next.caseIDText, token: next.token)
+        let record = try await node.get(next.idText, token: next.token)
         #expect(record.title == "It broke again" && record.isUnverified)
-        #expect(record.chat?.hasAddress == true)
-        #expect(record.links.map(\.caseIDText) == [chat.caseIDText])
-        let old = try await node.get(chat.caseIDText, token: chat.token)
-        #expect(old.links.map(\.caseIDText) == [next.caseIDText])
+        #expect(record.chat?.hasEmail == true)
+        #expect(record.links.map(\.idText) == [chat.idText])
+        let old = try await node.get(chat.idText, token: chat.token)
+        #expect(old.links.map(\.idText) == [next.idText])
         // Closing one's own case is no way around the limit.
         try await node.set("visitor-cases", to: "2")
-        _ = try await node.execute(next.caseIDText, .close(.init()), token: next.token)
+        _ = try await node.execute(next.idText, .close(.init()), token: next.token)
         let third = await refusal { try await node.send("And again", token: next.token) }
         #expect(third?.detail.field == "visitor-cases")
         try await node.stop()
@@ -213,8 +218,8 @@ import Testing
         func comment(_ text: String) async -> Refused? {
             await refusal {
                 try await node.execute(
-                    chat.caseIDText,
-                    .comment(.with { $0.text = text }),
+                    chat.idText,
+                    .reply(.with { $0.text = text }),
                     token: chat.token
                 )
             }
@@ -240,9 +245,9 @@ import Testing
         var ids: [String] = []
         for text in ["Spam", "My parcel is late", "My parcel is late"] {
             let receipt = try await node.begin(text) {
-                ($0.form, $0.key, $0.address) = (true, key, "ann@example.com")
+                ($0.form, $0.idempotencyKey, $0.email) = (true, key, "ann@example.com")
             }
-            ids.append(receipt.caseIDText)
+            ids.append(receipt.idText)
         }
         #expect(ids[0] != ids[1] && ids[1] == ids[2])
         try await node.stop()
@@ -252,22 +257,22 @@ import Testing
         let node = try await RunningNode.start()
         try await node.addWidget()
         try await node.set("visitor-cases", to: "1")
-        var request = BeginRequest.with { ($0.widget, $0.key) = ("shop", key) }
+        var request = StartRequest.with { ($0.widget, $0.idempotencyKey) = ("shop", key) }
         let permit = try await node.visit(VisitorsMethods.prepareUploads, request).token
-        let file = try await node.call(CasesMethods.upload, token: permit) {
+        let file = try await node.call(CasesMethods.uploadAttachment, token: permit) {
             ($0.createKey, $0.fileName, $0.content) = ("first", "a.txt", [65])
         }.token
         let stolen = await refusal {
-            try await node.begin(from: "203.0.113.2") { $0.files = [file] }
+            try await node.begin(from: "203.0.113.2") { $0.attachments = [file] }
         }
         #expect(stolen?.detail.field == "files")
-        request.files = [file]
-        let chat = try await node.visit(VisitorsMethods.begin, request)
-        let entries = try await node.history(chat.caseIDText, token: chat.token)
+        request.attachments = [file]
+        let chat = try await node.visit(VisitorsMethods.start, request)
+        let entries = try await node.history(chat.idText, token: chat.token)
         #expect(entries.first?.attachments.map(\.fileName) == ["a.txt"])
-        let read = await refusal { try await node.get(chat.caseIDText, token: permit) }
+        let read = await refusal { try await node.get(chat.idText, token: permit) }
         #expect(read?.code == .permissionDenied)
-        request.key = UUID().uuidString
+        request.idempotencyKey = UUID().uuidString
         let second = await refusal { try await node.visit(VisitorsMethods.prepareUploads, request) }
         #expect(second?.detail.kind == "visitor-limit")
         try await node.stop()
@@ -285,7 +290,7 @@ import Testing
         for (node, next) in zip(rig.nodes, rig.nodes.dropFirst() + rig.nodes) {
             let chat = try await node.begin { $0.identity = jwt(key: signingKey) }
             #expect(
-                try await next.send("Any news?", token: chat.token).caseIDText == chat.caseIDText
+                try await next.send("Any news?", token: chat.token).idText == chat.idText
             )
         }
         try await rig.stop()

@@ -21,7 +21,7 @@ import Testing
             // yet.
             let receipt = try await node.create("through \(index)", token: supervisor)
             for reader in rig.nodes {
-                let found = try await reader.get(receipt.caseIDText, token: supervisor)
+                let found = try await reader.get(receipt.idText, token: supervisor)
                 #expect(found.version == 1)
             }
             let status = try await rig.status(index, token)
@@ -47,7 +47,7 @@ import Testing
         let token = try rig.adminToken()
         let supervisor = try await rig.nodes[0].add("sam", .supervisor, admin: token)
         let receipt = try await rig.nodes[0].create("whose is it", token: supervisor)
-        let shard = try CaseID(parsing: receipt.caseIDText).shard
+        let shard = try CaseID(parsing: receipt.idText).shard
         for (index, node) in rig.nodes.enumerated() {
             // The leader may change on a busy machine. Repeat until it is the same before and after
             // the calls.
@@ -58,13 +58,13 @@ import Testing
                 leader = try await self.leader(of: shard, in: rig, token)
                 plain = try await node.reply(
                     "Cases/Get",
-                    get(receipt.caseIDText),
+                    get(receipt.idText),
                     token: supervisor
                 )
                 refused = await refusal {
                     try await node.reply(
                         "Cases/Get",
-                        get(receipt.caseIDText),
+                        get(receipt.idText),
                         token: supervisor,
                         metadata: ["casecluster-follow": "1"]
                     )
@@ -89,13 +89,13 @@ import Testing
             _ = try await node.reply("Cases/List", ListRequest(), token: supervisor)
             let stale = try await node.reply(
                 "Cases/Get",
-                get(receipt.caseIDText),
+                get(receipt.idText),
                 token: supervisor,
                 metadata: ["casecluster-stale": "1"]
             )
             let age = try #require(stale.trailers["casecluster-age-ms"].flatMap { Int($0) })
             #expect((0..<10_000).contains(age))
-            #expect(try Case(decoding: stale.message, from: .response).idText == receipt.caseIDText)
+            #expect(try Case(decoding: stale.message, from: .response).idText == receipt.idText)
             let list = try await node.reply(
                 "Cases/List",
                 ListRequest(),
@@ -116,24 +116,24 @@ import Testing
         let token = try rig.adminToken()
         let supervisor = try await rig.nodes[0].add("sam", .supervisor, admin: token)
         let receipt = try await rig.nodes[0].create("who has it", token: supervisor)
-        let shard = try CaseID(parsing: receipt.caseIDText).shard
+        let shard = try CaseID(parsing: receipt.idText).shard
         let leader = try await leader(of: shard, in: rig, token)
         let behind = (leader + 1) % 3
         // Make sure that the node knows the caller's token before its disk stalls.
         _ = try await rig.nodes[behind].reply(
             "Cases/Get",
-            get(receipt.caseIDText),
+            get(receipt.idText),
             token: supervisor
         )
         let stall = StalledSyncs()
         defer { stall.end() }
         faults[behind].set { $0.stall = stall }
         let acted = try await rig.nodes[leader].execute(
-            receipt.caseIDText,
-            .comment(.with { $0.text = "while it hangs" }),
+            receipt.idText,
+            .reply(.with { $0.text = "while it hangs" }),
             token: supervisor
         )
-        let found = try await rig.nodes[behind].get(receipt.caseIDText, token: supervisor)
+        let found = try await rig.nodes[behind].get(receipt.idText, token: supervisor)
         #expect(found.version == acted.version && found.version > receipt.version)
         faults[behind].set { $0.stall = nil }
         stall.end()
@@ -145,7 +145,7 @@ import Testing
         let token = try rig.adminToken()
         let supervisor = try await rig.nodes[0].add("sam", .supervisor, admin: token)
         let shard = try CaseID(
-            parsing: try await rig.nodes[0].create("first", token: supervisor).caseIDText
+            parsing: try await rig.nodes[0].create("first", token: supervisor).idText
         ).shard
         let leader = try await leader(of: shard, in: rig, token)
         try await rig.nodes[leader].stop()

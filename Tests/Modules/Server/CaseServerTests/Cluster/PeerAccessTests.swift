@@ -28,7 +28,7 @@ import Testing
         let rig = try await ClusterRig.start(shards: 1)
         let token = try rig.adminToken()
         let supervisor = try await rig.nodes[0].add("sam", .supervisor)
-        let id = try await rig.nodes[0].create("precious", token: supervisor).caseIDText
+        let id = try await rig.nodes[0].create("precious", token: supervisor).idText
         try await rig.nodes[1].stop()
         let stolen = rig.directory.path + "/stolen"
         try FileManager.default.moveItem(atPath: rig.directory.path + "/data-2", toPath: stolen)

@@ -76,7 +76,7 @@ import Testing
     }
 
     private static func item(_ group: UInt32, commit: UInt64, bytes: Int) -> PeerBatch.Item {
-        let entry = Entry(
+        let entry = LogEntry(
             term: Term(1),
             index: LogIndex(1),
             payload: [UInt8](repeating: 5, count: bytes)

@@ -18,11 +18,13 @@ extension RunningNode {
         try await call(DirectoryMethods.putWidget, token: admin) {
             ($0.widget.name, $0.widget.queue) = ("shop", queue)
         }
-        let begun = try await call(VisitorsMethods.begin, token: admin) {
-            ($0.widget, $0.key) = ("shop", String(repeating: "0123456789abcdef", count: 2))
-            ($0.text, $0.name, $0.address) = ("Buy cheap pills", "Cheap Pills", address)
+        let begun = try await call(VisitorsMethods.start, token: admin) {
+            ($0.widget, $0.idempotencyKey) = (
+                "shop", String(repeating: "0123456789abcdef", count: 2)
+            )
+            ($0.text, $0.name, $0.email) = ("Buy cheap pills", "Cheap Pills", address)
         }
-        return (begun.caseIDText, begun.token)
+        return (begun.idText, begun.token)
     }
 }
 
@@ -38,8 +40,8 @@ extension MailTests {
     ) async throws {
         try await scene.node.set("chat-email-delay", to: isLast ? "1s" : "1h")
         try await scene.node.call(CasesMethods.execute, token: scene.agent) {
-            ($0.caseIDText, $0.files) = (id, files)
-            $0.action = .comment(.with { $0.text = text })
+            ($0.caseIDText, $0.attachments) = (id, files)
+            $0.action = .reply(.with { $0.text = text })
         }
     }
 
@@ -57,7 +59,8 @@ extension MailTests {
             try await scene.node.call(CasesMethods.markSeen, token: token) {
                 ($0.caseIDText, $0.through) = (id, .max)
             }
-            let file = try await scene.node.call(CasesMethods.upload, token: scene.agent) {
+            let file = try await scene.node.call(CasesMethods.uploadAttachment, token: scene.agent)
+            {
                 ($0.caseIDText, $0.fileName, $0.content) = (id, "fuse.txt", Array("F3".utf8))
             }
             try await reply("One.", in: id, files: [file.token], scene)
@@ -85,7 +88,7 @@ extension MailTests {
                 "In-Reply-To: <\(mail.externalKey)>\r\n",
                 from: "Ann <Ann@kund.example>"
             )
-            #expect(answer.caseIDText == id && answer.outcome == .commented)
+            #expect(answer.idText == id && answer.outcome == .replied)
             let joined = try await scene.node.get(id, token: scene.agent)
             #expect(joined.status == .open && joined.chat?.isLive == false)
             #expect(await refusal { try await scene.node.history(id, token: token) } != nil)
@@ -99,11 +102,11 @@ extension MailTests {
             let (id, token) = try await scene.node.beginChat(queue: "help", address: "")
             try await reply("Are you there?", in: id, isLast: true, scene)
             #expect(try await awaitDeliveries(scene, id, 1).map(\.field) == ["no-address"])
-            #expect(try await replyStates(scene, id) == [.noAddress])
+            #expect(try await replyStates(scene, id) == [.noEmail])
             func give(_ address: String) async throws {
                 _ = try await scene.node.execute(
                     id,
-                    .update(.with { $0.requesterAddress = address }),
+                    .update(.with { $0.requesterEmail = address }),
                     token: token
                 )
             }
@@ -143,7 +146,7 @@ extension MailTests {
         try await desk.call(CasesMethods.typing, token: agent) { $0.caseIDText = id }
         #expect(try await nextHint(&inFrame)?.actor == "sanna")
 
-        let sent = try await desk.execute(id, .comment(.with { $0.text = "Hello" }), token: agent)
+        let sent = try await desk.execute(id, .reply(.with { $0.text = "Hello" }), token: agent)
         try await site.call(CasesMethods.markSeen, token: token) {
             ($0.caseIDText, $0.through) = (id, .max)
         }
@@ -153,7 +156,7 @@ extension MailTests {
         #expect(try await nextHint(&atDesk)?.hint == .left)
         let left = try await desk.get(id, token: agent)
         #expect(left.chat?.hasLeft == true && left.version == sent.version && left.status == .open)
-        let later = try await desk.execute(id, .comment(.with { $0.text = "Bye" }), token: agent)
+        let later = try await desk.execute(id, .reply(.with { $0.text = "Bye" }), token: agent)
         #expect(later.status == .pending)
         agents.cancel()
         try await rig.stop()

@@ -13,7 +13,7 @@ extension MailTests {
     private static let unacknowledged = "Precedence: list\r\n"
 
     private func reply(_ scene: Scene, _ id: String, _ text: String) async throws {
-        let action = ExecuteRequest.Action.comment(.with { $0.text = text })
+        let action = ExecuteRequest.Action.reply(.with { $0.text = text })
         _ = try await scene.node.execute(id, action, token: scene.agent)
     }
 
@@ -26,9 +26,9 @@ extension MailTests {
     @Test func replyNamesItsSenderAndQuotesTheCustomerAsItsPreviewDoes() async throws {
         try await withNode { scene in
             try await scene.node.putQueue("help") { $0.signature = "" }
-            try await scene.node.set("centre-name", to: "Tallvik Fibre")
+            try await scene.node.set("company-name", to: "Tallvik Fibre")
             try await scene.node.set("signature", to: "Regards,\n{agent}\n{company}")
-            let id = try await submit(scene, "1@kund.example", text: Self.english).caseIDText
+            let id = try await submit(scene, "1@kund.example", text: Self.english).idText
             _ = try await awaitDeliveries(scene, id, 1)
             let note = ExecuteRequest.Action.note(.with { $0.text = "He is cross" })
             _ = try await scene.node.execute(id, note, token: scene.agent)
@@ -64,13 +64,13 @@ extension MailTests {
     @Test func copyQuotesOnlyAMessageThatItsRecipientGot() async throws {
         try await withNode { scene in
             let headers = Self.unacknowledged + "Cc: ben@kund.example\r\n"
-            let id = try await submit(scene, "1@kund.example", headers).caseIDText
+            let id = try await submit(scene, "1@kund.example", headers).idText
             try await reply(scene, id, "Vilken lampa?")
             try await eventually { scene.relay.mails.count == 2 }
             let first = try #require(try taken(scene)["rolf@kund.example"])
             let link = try #require(first.text.firstMatch(of: /ccl_\S+/)).output
             let words = ReplyAction.with { $0.text = "My door code is 4711. \(link)" }
-            _ = try await scene.node.execute(id, .comment(words), token: String(link))
+            _ = try await scene.node.execute(id, .reply(words), token: String(link))
             try await reply(scene, id, "Tack.")
             try await eventually { scene.relay.mails.count == 4 }
             let own = try #require(try taken(scene)["rolf@kund.example"]).fullText
@@ -83,12 +83,12 @@ extension MailTests {
     @Test func forgedReplyToGetsNothingThatTheCustomerWroteOnTheirPage() async throws {
         try await withNode { scene in
             let rolf = try await scene.node.add("rolf", .requester) {
-                $0.addresses = ["rolf@kund.example"]
+                $0.emails = ["rolf@kund.example"]
             }
             let headers = Self.unacknowledged + "Reply-To: thief@evil.example\r\n"
-            let id = try await submit(scene, "1@kund.example", headers).caseIDText
+            let id = try await submit(scene, "1@kund.example", headers).idText
             let words = ReplyAction.with { $0.text = "My door code is 4711." }
-            _ = try await scene.node.execute(id, .comment(words), token: rolf)
+            _ = try await scene.node.execute(id, .reply(words), token: rolf)
             try await reply(scene, id, "Tack.")
             try await eventually { scene.relay.mails.count == 1 }
             #expect(scene.relay.mails[0].contains("thief@evil.example"))
@@ -98,7 +98,7 @@ extension MailTests {
 
     @Test func caseNumberAloneAddsNoCopy() async throws {
         try await withNode { scene in
-            let id = try await submit(scene, "1@kund.example", Self.unacknowledged).caseIDText
+            let id = try await submit(scene, "1@kund.example", Self.unacknowledged).idText
             let headers = Self.unacknowledged + "Cc: thief@evil.example\r\n"
             let second = try await submit(
                 scene,
@@ -107,8 +107,8 @@ extension MailTests {
                 subject: "Re: Lampan",
                 text: "Hello\r\n\r\n> [Case \(id)]"
             )
-            #expect(second.caseIDText == id)
-            #expect(try await scene.node.get(id, token: scene.agent).copies.isEmpty)
+            #expect(second.idText == id)
+            #expect(try await scene.node.get(id, token: scene.agent).cc.isEmpty)
         }
     }
 
@@ -119,7 +119,7 @@ extension MailTests {
             try await scene.node.set("satisfaction-question", to: "off")
             try await scene.node.set("sender-name", to: "{queue} ({agent})")
             let id = try await submit(scene, "1@kund.example", Self.unacknowledged, text: "E27?")
-                .caseIDText
+                .idText
             try await solve(scene, id)
             _ = try await awaitDeliveries(scene, id, 1)
             let mail = try scene.mails()[0]
@@ -127,23 +127,23 @@ extension MailTests {
             #expect(mail.text.contains("Visa ditt ärende") && !mail.text.contains("/case/"))
             let link = String(try #require(mail.text.firstMatch(of: /ccl_\S+/)).output)
             _ = try await scene.node.execute(id, .acceptSolution(.init()), token: link)
-            #expect(try await !scene.node.get(id, token: link).actions.contains("submit_survey"))
+            #expect(try await !scene.node.get(id, token: link).actions.contains("rate"))
             try await scene.node.set("satisfaction-question", to: "on")
-            #expect(try await scene.node.get(id, token: link).actions.contains("submit_survey"))
+            #expect(try await scene.node.get(id, token: link).actions.contains("rate"))
         }
     }
 
     @Test func replyWithoutAnAddressToSendFromWaitsAndItsCaseSaysSo() async throws {
         try await withNode { scene in
-            let id = try await submit(scene, "1@kund.example", Self.unacknowledged).caseIDText
+            let id = try await submit(scene, "1@kund.example", Self.unacknowledged).idText
             try await scene.node.putQueue("help") { $0.addresses = [] }
             try await reply(scene, id, "Vi tittar.")
             let waiting = try await awaitCase(scene, id) {
-                $0.deliveries.contains { !$0.problem.isEmpty }
+                $0.deliveries.contains { !$0.error.isEmpty }
             }
-            #expect(waiting.deliveries[0].problem == "no queue has an email address to send from")
+            #expect(waiting.deliveries[0].error == "no queue has an email address to send from")
             try await scene.node.putQueue("other") { $0.addresses = ["info@example.com"] }
-            try await scene.node.call(CasesMethods.retryMails, token: scene.agent)
+            try await scene.node.call(CasesMethods.retryOutbox, token: scene.agent)
             _ = try await awaitDeliveries(scene, id, 1)
             let mail = try scene.mails()[0]
             #expect(mail.sender.address.value == "info@example.com")

@@ -22,7 +22,7 @@ import Testing
     ) async throws -> SubmitResponse {
         try await node.call(
             "Intake/Submit",
-            SubmitRequest.with { $0.contact = .mail(Array(mail)) },
+            SubmitRequest.with { $0.contact = .email(Array(mail)) },
             token: token
         )
     }
@@ -65,41 +65,41 @@ import Testing
         #expect(first.outcome == .created && !first.duplicate)
         let answer = mail("2@x", answering: "1@x", "still dead")
         let second = try await submit(node, answer, channel)
-        #expect(second.outcome == .commented && second.caseIDText == first.caseIDText)
-        let version = try await found(node, first.caseIDText, supervisor).version
+        #expect(second.outcome == .replied && second.idText == first.idText)
+        let version = try await found(node, first.idText, supervisor).version
 
         let again = try await submit(node, mail("1@x", "it is dead"), channel)
         #expect(
-            again.outcome == .created && again.duplicate && again.caseIDText == first.caseIDText
+            again.outcome == .created && again.duplicate && again.idText == first.idText
         )
         let answered = try await submit(node, answer, channel)
-        #expect(answered.outcome == .commented && answered.duplicate)
-        #expect(try await found(node, first.caseIDText, supervisor).version == version)
+        #expect(answered.outcome == .replied && answered.duplicate)
+        #expect(try await found(node, first.idText, supervisor).version == version)
 
-        _ = try await node.execute(first.caseIDText, .assignToMe(.init()), token: supervisor)
+        _ = try await node.execute(first.idText, .assignToMe(.init()), token: supervisor)
         _ = try await node.execute(
-            first.caseIDText,
+            first.idText,
             .close(.with { $0.notes = "done" }),
             token: supervisor
         )
         let late = mail("3@x", answering: "2@x", "dead again")
         let third = try await submit(node, late, channel)
-        #expect(third.outcome == .followUp && third.caseIDText != first.caseIDText)
-        let old = try await found(node, first.caseIDText, supervisor)
+        #expect(third.outcome == .followUp && third.idText != first.idText)
+        let old = try await found(node, first.idText, supervisor)
         #expect(
-            old.links.map(\.caseIDText) == [third.caseIDText],
+            old.links.map(\.idText) == [third.idText],
             "the ended case learns of its follow-up"
         )
-        let followUp = try await found(node, third.caseIDText, supervisor)
-        #expect(followUp.links.map(\.caseIDText) == [first.caseIDText])
+        let followUp = try await found(node, third.idText, supervisor)
+        #expect(followUp.links.map(\.idText) == [first.idText])
         let repeated = try await submit(node, late, channel)
         #expect(repeated.outcome == .followUp && repeated.duplicate)
-        #expect(repeated.caseIDText == third.caseIDText)
-        #expect(try await found(node, first.caseIDText, supervisor).version == old.version)
+        #expect(repeated.idText == third.idText)
+        #expect(try await found(node, first.idText, supervisor).version == old.version)
         // Resubmit a reply that first arrived before the case was closed. It is still recognized as
         // a duplicate and returns its original outcome.
         let old2 = try await submit(node, answer, channel)
-        #expect(old2.outcome == .commented && old2.duplicate && old2.caseIDText == first.caseIDText)
+        #expect(old2.outcome == .replied && old2.duplicate && old2.idText == first.idText)
         try await node.stop()
     }
 
@@ -108,12 +108,16 @@ import Testing
         _ id: String,
         _ token: String,
         wholeTexts: Bool = false
-    ) async throws -> [CaseEntry] {
-        let request = HistoryRequest.with {
+    ) async throws -> [Entry] {
+        let request = ListEntriesRequest.with {
             $0.caseIDText = id
-            $0.wholeTexts = wholeTexts
+            $0.includeQuoted = wholeTexts
         }
-        let page: HistoryResponse = try await node.call("Cases/History", request, token: token)
+        let page: ListEntriesResponse = try await node.call(
+            "Cases/ListEntries",
+            request,
+            token: token
+        )
         return page.entries
     }
 
@@ -129,14 +133,14 @@ import Testing
         let channel = try await node.add("mailbox", .intake)
         let supervisor = try await node.add("sanna", .supervisor)
         let first = try await submit(node, mail("1@x", "it is dead"), channel)
-        try await close(node, first.caseIDText, supervisor)
+        try await close(node, first.idText, supervisor)
 
         let away =
             Data("Auto-Submitted: auto-replied\r\n".utf8) + mail("2@x", answering: "1@x", "off")
         let notice = try await submit(node, away, channel)
-        #expect(notice.outcome == .attached && notice.caseIDText == first.caseIDText)
+        #expect(notice.outcome == .attached && notice.idText == first.idText)
         #expect(notice.status == .closed)
-        let noted = try await history(node, first.caseIDText, supervisor).last
+        let noted = try await history(node, first.idText, supervisor).last
         #expect(noted?.kind == .note && noted?.text == "off")
 
         let stranger = "From: s@y\r\nMessage-ID: <s@y>\r\nReferences: <1@x>\r\n\r\nMine too"
@@ -144,20 +148,20 @@ import Testing
         #expect(strangers.outcome == .created)
 
         let second = try await submit(node, mail("3@x", answering: "1@x", "dead again"), channel)
-        #expect(second.outcome == .followUp && second.caseIDText != strangers.caseIDText)
+        #expect(second.outcome == .followUp && second.idText != strangers.idText)
         let third = mail("4@x", answering: "1@x", "at night only")
         let joined = try await submit(node, third, channel)
-        #expect(joined.outcome == .commented && joined.caseIDText == second.caseIDText)
+        #expect(joined.outcome == .replied && joined.idText == second.idText)
         // A resubmitted mail is recognized as a duplicate, even if the follow-up case that received
         // it has since been closed.
-        try await close(node, second.caseIDText, supervisor)
+        try await close(node, second.idText, supervisor)
         let again = try await submit(node, third, channel)
-        #expect(again.duplicate && again.caseIDText == second.caseIDText)
+        #expect(again.duplicate && again.idText == second.idText)
         let fourth = try await submit(node, mail("5@x", answering: "1@x", "and again"), channel)
         #expect(fourth.outcome == .followUp)
         #expect(
-            try await found(node, fourth.caseIDText, supervisor).links.map(\.caseIDText) == [
-                second.caseIDText
+            try await found(node, fourth.idText, supervisor).links.map(\.idText) == [
+                second.idText
             ]
         )
         try await node.stop()
@@ -182,9 +186,9 @@ import Testing
             token: try node.adminToken()
         )
         let first = try await submit(node, mail("1@x", "it is dead"), channel)
-        _ = try await node.execute(first.caseIDText, .assignToMe(.init()), token: supervisor)
+        _ = try await node.execute(first.idText, .assignToMe(.init()), token: supervisor)
         let ask = QuestionAction.with { $0.text = "Which lamp?" }
-        _ = try await node.execute(first.caseIDText, .requestInfo(ask), token: supervisor)
+        _ = try await node.execute(first.idText, .requestInfo(ask), token: supervisor)
 
         let own = "From: help@example.com\r\nMessage-ID: <2@x>\r\nIn-Reply-To: <1@x>\r\n\r\nCopy"
         let copy = try await submit(node, Data(own.utf8), channel)
@@ -195,7 +199,7 @@ import Testing
             list + mail("3@x", answering: "1@x", "The red one"),
             channel
         )
-        #expect(answer.outcome == .commented && answer.status == .open)
+        #expect(answer.outcome == .replied && answer.status == .open)
         try await node.stop()
     }
 
@@ -219,9 +223,9 @@ import Testing
         let ring = try await submit(call(""))
         let spoken = call(",\"transcript\":\"The technician never came.\"")
         let full = try await submit(spoken)
-        #expect(full.caseIDText == ring.caseIDText && !full.duplicate)
+        #expect(full.idText == ring.idText && !full.duplicate)
         #expect(
-            try await history(node, ring.caseIDText, supervisor).last?.text
+            try await history(node, ring.idText, supervisor).last?.text
                 == "The technician never came."
         )
         #expect(try await submit(spoken).duplicate)
@@ -240,12 +244,12 @@ import Testing
         let begun = try await submit(chat(words))
         words.append(("agent", "One moment"))
         let ours = try await submit(chat(words))
-        #expect(ours.caseIDText == begun.caseIDText && ours.outcome == .attached)
+        #expect(ours.idText == begun.idText && ours.outcome == .attached)
         words += [("visitor", "Thanks"), ("visitor", "Hello")]
         let theirs = try await submit(chat(words))
-        #expect(theirs.caseIDText == begun.caseIDText && theirs.outcome == .commented)
-        let last = try await history(node, begun.caseIDText, supervisor).last {
-            $0.kind == .comment
+        #expect(theirs.idText == begun.idText && theirs.outcome == .replied)
+        let last = try await history(node, begun.idText, supervisor).last {
+            $0.kind == .reply
         }
         // If the chat visitor really typed the same text again, the second message is kept and not
         // dropped as a duplicate.
@@ -277,14 +281,14 @@ import Testing
         let other = try await node.add("mia", .agent, teams: ["billing"])
         let both = "From: a@x\r\nTo: help@example.com\r\nCc: billing@example.com\r\n\r\nHello"
         let made = try await submit(node, Data(both.utf8), channel)
-        #expect(try await found(node, made.caseIDText, first).queue == "help")
-        #expect(try await found(node, made.caseIDText, other).queue == "help")
+        #expect(try await found(node, made.idText, first).queue == "help")
+        #expect(try await found(node, made.idText, other).queue == "help")
         let all = ListRequest()
         let page: ListResponse = try await node.call("Cases/List", all, token: other)
-        #expect(page.cases.map(\.idText) == [made.caseIDText])
-        _ = try await node.execute(made.caseIDText, .assignToMe(.init()), token: other)
-        #expect(try await found(node, made.caseIDText, other).queue == "billing")
-        await #expect(throws: Refused.self) { _ = try await found(node, made.caseIDText, first) }
+        #expect(page.cases.map(\.idText) == [made.idText])
+        _ = try await node.execute(made.idText, .assignToMe(.init()), token: other)
+        #expect(try await found(node, made.idText, other).queue == "billing")
+        await #expect(throws: Refused.self) { _ = try await found(node, made.idText, first) }
         try await node.stop()
     }
 
@@ -303,10 +307,10 @@ import Testing
         let made = try await submit(node, mail, channel)
         #expect(made.outcome == .created)
         #expect(try await submit(node, mail, channel).duplicate)
-        let first = try #require(try await history(node, made.caseIDText, supervisor).first)
+        let first = try #require(try await history(node, made.idText, supervisor).first)
         #expect(first.text == "Water comes in!")
         #expect(first.attachments.map(\.fileName) == ["ceiling.jpg", "small.png"])
-        #expect(first.attachments.first?.byteCount == 5 << 20)
+        #expect(first.attachments.first?.size == 5 << 20)
         #expect(!first.interaction.contains { $0.name == "left_out" })
         try await node.stop()
     }
@@ -319,11 +323,11 @@ import Testing
         let first = try await submit(node, mail("1@x", "it is dead"), channel)
         let text = "Still dead\r\n\r\nOn 2 Mar 2026 S <s@x> wrote:\r\n> Try again"
         _ = try await submit(node, mail("2@x", answering: "1@x", text), channel)
-        let short = try #require(try await history(node, first.caseIDText, supervisor).last)
+        let short = try #require(try await history(node, first.idText, supervisor).last)
         #expect(short.text == "Still dead")
         #expect(short.interaction.first { $0.name == "quoted_lines" }?.value == "3")
         let whole = try #require(
-            try await history(node, first.caseIDText, supervisor, wholeTexts: true).last
+            try await history(node, first.idText, supervisor, wholeTexts: true).last
         )
         #expect(whole.text.hasSuffix("> Try again"))
         #expect(!whole.interaction.contains { $0.name == "quoted_lines" })
@@ -343,7 +347,7 @@ import Testing
         ]
         let answer = mail("2@x", answering: "1@x", lines.joined(separator: "\r\n"))
         _ = try await submit(node, answer, channel)
-        let entry = try #require(try await history(node, first.caseIDText, supervisor).last)
+        let entry = try #require(try await history(node, first.idText, supervisor).last)
         #expect(entry.text.contains("Storgatan 5"))
         try await node.stop()
     }
@@ -359,7 +363,7 @@ import Testing
                 "References: <root@x>", "", "Please move the line of \(name).",
             ]
             let reply = Data(lines.joined(separator: "\r\n").utf8)
-            ids.append(try await submit(node, reply, channel).caseIDText)
+            ids.append(try await submit(node, reply, channel).idText)
         }
         #expect(!ids[0].isEmpty && ids[0] == ids[1])
         try await node.stop()
@@ -370,10 +374,10 @@ import Testing
         let channel = try await node.add("mailbox", .intake)
         let one = try await submit(node, mail("same@x", "one"), channel)
         let two = try await submit(node, mail("same@x", "two"), channel)
-        #expect(one.caseIDText != two.caseIDText && !two.duplicate)
+        #expect(one.idText != two.idText && !two.duplicate)
         #expect(two.externalKey.hasPrefix("same@x#"))
         let again = try await submit(node, mail("same@x", "two"), channel)
-        #expect(again.duplicate && again.caseIDText == two.caseIDText)
+        #expect(again.duplicate && again.idText == two.idText)
         try await node.stop()
     }
 

@@ -27,23 +27,23 @@ extension MailTests {
     ) async throws {
         try await scene.node.call(CasesMethods.execute, token: scene.agent) {
             $0.caseIDText = id
-            $0.action = .comment(.with { $0.text = text })
-            $0.copyTo = added
-            $0.without = removed
+            $0.action = .reply(.with { $0.text = text })
+            $0.cc = added
+            $0.removeCc = removed
         }
     }
 
     @Test func replyIsCopiedToTheOriginalRecipients() async throws {
         try await withNode { scene in
-            try await scene.node.set("mail-rate", to: "0")
+            try await scene.node.set("email-rate", to: "0")
             let made = try await submit(scene, "1@kund.example", Self.family)
             _ = try await scene.node.execute(
-                made.caseIDText,
+                made.idText,
                 .assignToMe(.init()),
                 token: scene.agent
             )
-            try await say(scene, made.caseIDText, "Byt glödlampan.")
-            _ = try await awaitCase(scene, made.caseIDText) { $0.deliveries.isEmpty }
+            try await say(scene, made.idText, "Byt glödlampan.")
+            _ = try await awaitCase(scene, made.idText) { $0.deliveries.isEmpty }
             var mails = try taken(scene)
             #expect(mails.keys.sorted() == ["ben@kund.example", "rolf@kund.example"])
             let (own, copy) = try #require(
@@ -57,26 +57,26 @@ extension MailTests {
             // Staff remove Ben from Cc and add Cia. The change also applies to later replies.
             try await say(
                 scene,
-                made.caseIDText,
+                made.idText,
                 "E27.",
                 to: ["cia@kund.example"],
                 without: ["BEN@kund.example"]
             )
-            _ = try await awaitCase(scene, made.caseIDText) { $0.deliveries.isEmpty }
-            try await say(scene, made.caseIDText, "Eller LED.")
-            let found = try await awaitCase(scene, made.caseIDText) { $0.deliveries.isEmpty }
-            #expect(found.copies == ["cia@kund.example"])
+            _ = try await awaitCase(scene, made.idText) { $0.deliveries.isEmpty }
+            try await say(scene, made.idText, "Eller LED.")
+            let found = try await awaitCase(scene, made.idText) { $0.deliveries.isEmpty }
+            #expect(found.cc == ["cia@kund.example"])
             mails = try taken(scene)
             #expect(mails["ben@kund.example"]?.text.hasPrefix("Byt") == true)
             #expect(mails["cia@kund.example"]?.text.hasPrefix("Eller LED.") == true)
             // The customer's next mail has no Cc, which clears the case's Cc list.
             let key = try #require(mails["rolf@kund.example"]).externalKey
             _ = try await submit(scene, "2@kund.example", "In-Reply-To: <\(key)>\r\n", text: "Tack")
-            #expect(try await awaitCase(scene, made.caseIDText) { _ in true }.copies.isEmpty)
+            #expect(try await awaitCase(scene, made.idText) { _ in true }.cc.isEmpty)
             let refused = await refusal {
-                try await say(scene, made.caseIDText, "?", to: ["help+x@example.com"])
+                try await say(scene, made.idText, "?", to: ["help+x@example.com"])
             }
-            #expect(refused?.detail.field == "copy_to[0]")
+            #expect(refused?.detail.field == "cc[0]")
         }
     }
 
@@ -86,11 +86,11 @@ extension MailTests {
         try await withNode(refuses) { scene in
             let headers = "Cc: ben@kund.example, cia@kund.example\r\nPrecedence: list\r\n"
             let made = try await submit(scene, "1@kund.example", headers)
-            try await solve(scene, made.caseIDText)
-            let told = try await awaitDeliveries(scene, made.caseIDText, 2)
+            try await solve(scene, made.idText)
+            let told = try await awaitDeliveries(scene, made.idText, 2)
             #expect(told.flatMap(\.to).sorted() == ["ben@kund.example", "rolf@kund.example"])
-            let found = try await awaitCase(scene, made.caseIDText) { $0.deliveries.isEmpty }
-            #expect(found.status == .resolved && found.dueAtMs > 0)
+            let found = try await awaitCase(scene, made.idText) { $0.deliveries.isEmpty }
+            #expect(found.status == .resolved && found.nextTimerAtMs > 0)
             let copy = try #require(
                 try scene.mails()
                     .first { !$0.text.contains("desk.example.com") }
@@ -100,8 +100,8 @@ extension MailTests {
             let returned =
                 "Mailbox full\r\n\r\nX-Case-Mail: <\(copy.externalKey)>\r\nSubject: x\r\n"
             let bounce = try await submit(scene, "3@kund.example", report, text: returned)
-            #expect(bounce.caseIDText == made.caseIDText && bounce.status == .resolved)
-            #expect(try await deliveries(scene, made.caseIDText).last?.to == ["cia@kund.example"])
+            #expect(bounce.idText == made.idText && bounce.status == .resolved)
+            #expect(try await deliveries(scene, made.idText).last?.to == ["cia@kund.example"])
             // Now submit a bounce without the undelivered mail's header. It names only the mail
             // thread and the failed recipient.
             let thread = try #require(copy.references.first)
@@ -112,26 +112,26 @@ extension MailTests {
                 from: "MAILER-DAEMON <mailer-daemon@kund.example>",
                 text: "Mailbox full"
             )
-            #expect(bare.caseIDText == made.caseIDText && bare.status == .resolved)
+            #expect(bare.idText == made.idText && bare.status == .resolved)
         }
     }
 
     /// An agent starts an email with a Cc and a Bcc recipient. The Bcc recipient's copy bounces.
     @Test func bccGetsACopyThatNoOtherRecipientLearnsOf() async throws {
         try await withNode { scene in
-            try await scene.node.set("mail-rate", to: "0")
+            try await scene.node.set("email-rate", to: "0")
             func start(bcc: String) async throws -> Receipt {
                 try await scene.node.call(CasesMethods.create, token: scene.agent) {
-                    $0.requester = Requester(address: "rolf@kund.example")
-                    ($0.title, $0.message, $0.send, $0.asOwner) = ("Lampa", "Hej", true, true)
-                    ($0.copyTo, $0.bcc) = (["ben@kund.example"], [bcc])
+                    $0.requester = Requester(email: "rolf@kund.example")
+                    ($0.title, $0.message, $0.send, $0.assignToMe) = ("Lampa", "Hej", true, true)
+                    ($0.cc, $0.bcc) = (["ben@kund.example"], [bcc])
                 }
             }
             let refused = await refusal { _ = try await start(bcc: "help@example.com") }
             #expect(refused?.detail.field == "bcc[0]")
             let made = try await start(bcc: "boss@firm.example")
             #expect(made.status == .pending)
-            _ = try await awaitCase(scene, made.caseIDText) { $0.deliveries.isEmpty }
+            _ = try await awaitCase(scene, made.idText) { $0.deliveries.isEmpty }
             let mails = try taken(scene)
             #expect(
                 mails.keys.sorted() == [
@@ -149,8 +149,8 @@ extension MailTests {
                 from: "MAILER-DAEMON <mailer-daemon@firm.example>",
                 text: "Mailbox full"
             )
-            #expect(bounce.caseIDText == made.caseIDText && bounce.status == .pending)
-            #expect(try await deliveries(scene, made.caseIDText).last?.to == ["boss@firm.example"])
+            #expect(bounce.idText == made.idText && bounce.status == .pending)
+            #expect(try await deliveries(scene, made.idText).last?.to == ["boss@firm.example"])
         }
     }
 
@@ -160,8 +160,8 @@ extension MailTests {
             try await scene.node.putQueue("help") { $0.addresses.append("sales@example.com") }
             let headers = "X-Original-To: sales+spring@example.com\r\nPrecedence: list\r\n"
             let made = try await submit(scene, "1@kund.example", headers)
-            try await say(scene, made.caseIDText, "Hej")
-            _ = try await awaitDeliveries(scene, made.caseIDText, 1)
+            try await say(scene, made.idText, "Hej")
+            _ = try await awaitDeliveries(scene, made.idText, 1)
             let mail = try MailParser.parse(Array(try #require(scene.relay.mails.first).utf8))
             #expect(mail.sender.address.value == "sales@example.com")
         }

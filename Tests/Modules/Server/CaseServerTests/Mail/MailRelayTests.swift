@@ -55,15 +55,15 @@ extension MailTests {
         try await withNode(outage) { scene in
             let made = try await submit(scene, "1@kund.example", "Precedence: list\r\n")
             _ = try await scene.node.execute(
-                made.caseIDText,
+                made.idText,
                 .assignToMe(.init()),
                 token: scene.agent
             )
             for number in 1...6 {
                 let comment = ReplyAction.with { $0.text = "Svar \(number)" }
                 _ = try await scene.node.execute(
-                    made.caseIDText,
-                    .comment(comment),
+                    made.idText,
+                    .reply(comment),
                     token: scene.agent
                 )
             }
@@ -71,10 +71,10 @@ extension MailTests {
                 let waiting = try await mails(scene)
                 let soon = Int64(Date().timeIntervalSince1970 * 1_000) + 8_000
                 #expect(waiting.count == 6)
-                #expect(waiting.mails.allSatisfy { $0.problem.isEmpty || $0.nextAtMs < soon })
+                #expect(waiting.emails.allSatisfy { $0.error.isEmpty || $0.nextAtMs < soon })
             }
             isOut.withLock { $0 = false }
-            _ = try await awaitCase(scene, made.caseIDText) { $0.deliveries.isEmpty }
+            _ = try await awaitCase(scene, made.idText) { $0.deliveries.isEmpty }
             #expect(scene.relay.mails.count == 6)
         }
     }
@@ -88,30 +88,30 @@ extension MailTests {
         try await withNode(later) { scene in
             let made = try await submit(scene, "1@kund.example", "Precedence: list\r\n")
             _ = try await scene.node.execute(
-                made.caseIDText,
+                made.idText,
                 .assignToMe(.init()),
                 token: scene.agent
             )
             let comment = ReplyAction.with { $0.text = "Vi tittar." }
-            _ = try await scene.node.execute(made.caseIDText, .comment(comment), token: scene.agent)
-            var waiting = MailsResponse()
-            while waiting.mails.first?.problem.isEmpty ?? true { waiting = try await mails(scene) }
-            #expect(waiting.mails.map(\.caseIDText) == [made.caseIDText])
-            #expect(waiting.mails[0].problem == "450 later")
+            _ = try await scene.node.execute(made.idText, .reply(comment), token: scene.agent)
+            var waiting = ListOutboxResponse()
+            while waiting.emails.first?.error.isEmpty ?? true { waiting = try await mails(scene) }
+            #expect(waiting.emails.map(\.caseIDText) == [made.idText])
+            #expect(waiting.emails[0].error == "450 later")
             isOut.withLock { $0 = false }
-            let retried = try await scene.node.call(CasesMethods.retryMails, token: scene.agent) {
-                $0.caseIDText = made.caseIDText
+            let retried = try await scene.node.call(CasesMethods.retryOutbox, token: scene.agent) {
+                $0.caseIDText = made.idText
             }
             #expect(retried.count == 1)
-            _ = try await awaitCase(scene, made.caseIDText) { $0.deliveries.isEmpty }
+            _ = try await awaitCase(scene, made.idText) { $0.deliveries.isEmpty }
             await #expect(throws: Refused.self) {
-                try await scene.node.call(CasesMethods.mails, token: scene.intake)
+                try await scene.node.call(CasesMethods.listOutbox, token: scene.intake)
             }
         }
     }
 
-    private func mails(_ scene: Scene) async throws -> MailsResponse {
-        try await scene.node.call(CasesMethods.mails, token: scene.agent)
+    private func mails(_ scene: Scene) async throws -> ListOutboxResponse {
+        try await scene.node.call(CasesMethods.listOutbox, token: scene.agent)
     }
 
     /// With `smtps://`, nothing is sent to a relay with an untrusted certificate, whether or not a

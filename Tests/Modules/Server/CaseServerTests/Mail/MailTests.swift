@@ -9,7 +9,7 @@ import Testing
 @testable import CaseServer
 
 /// Goal: a reply reaches its customer. Otherwise the case shows the reason and returns to its
-/// owner.
+/// assignee.
 /// Method: run a node with a scripted relay that simulates typical failures.
 /// (`Tests/EndToEnd/Mail/test_conversations.py` tests whole conversations with Exim and Dovecot.)
 @Suite(.short, .timeLimit(.minutes(2))) struct MailTests {
@@ -50,10 +50,10 @@ import Testing
             $0.addresses = ["help@example.com"]
             $0.displayName = "Hjälpen"
             $0.signature = "Lampor AB"
-            $0.acknowledges = true
+            $0.sendAcknowledgement = true
         }
-        try await node.set("mail-relay", to: "smtp://\(relay.address)")
-        try await node.set("desk-address", to: "https://desk.example.com/")
+        try await node.set("email-relay", to: "smtp://\(relay.address)")
+        try await node.set("public-url", to: "https://desk.example.com/")
         let scene = Scene(
             node: node,
             relay: relay,
@@ -77,7 +77,7 @@ import Testing
             "From: \(from)\r\nTo: help@example.com\r\nSubject: \(subject)\r\nMessage-ID: <\(id)>\r\n"
             + "Content-Type: text/plain; charset=utf-8\r\n\(headers)\r\n\(text)\r\n"
         return try await scene.node.call(IntakeMethods.submit, token: scene.intake) {
-            $0.contact = .mail(Array(mail.utf8))
+            $0.contact = .email(Array(mail.utf8))
         }
     }
 
@@ -94,7 +94,7 @@ import Testing
         }
     }
 
-    func deliveries(_ scene: Scene, _ id: String) async throws -> [CaseEntry] {
+    func deliveries(_ scene: Scene, _ id: String) async throws -> [Entry] {
         try await history(scene, id).filter { $0.kind == .delivery }
     }
 
@@ -103,7 +103,7 @@ import Testing
         _ scene: Scene,
         _ id: String,
         _ count: Int
-    ) async throws -> [CaseEntry] {
+    ) async throws -> [Entry] {
         try await eventually { try await deliveries(scene, id).count >= count }
         return try await deliveries(scene, id)
     }
@@ -111,8 +111,8 @@ import Testing
     @Test func repliesAreSentInTheCustomersThread() async throws {
         try await withNode { scene in
             let made = try await submit(scene, "1@kund.example")
-            try await solve(scene, made.caseIDText)
-            #expect(try await awaitDeliveries(scene, made.caseIDText, 2).map(\.text) == ["", ""])
+            try await solve(scene, made.idText)
+            #expect(try await awaitDeliveries(scene, made.idText, 2).map(\.text) == ["", ""])
             let mails = try scene.mails()
             #expect(mails.count == 2)
             let acknowledgement = try #require(mails.first { $0.automatic == .autoReply })
@@ -134,7 +134,7 @@ import Testing
                 #expect(!acknowledgement.text.contains(words))
             }
             #expect(answer.title == "Re: Lampan")
-            #expect(answer.fullText.split(separator: "\n").last == "[Ärende \(made.caseIDText)]")
+            #expect(answer.fullText.split(separator: "\n").last == "[Ärende \(made.idText)]")
             #expect(answer.sender.displayName == "Sanna på Hjälpen")
             #expect(answer.references.contains("1@kund.example"))
             #expect(answer.references.contains(acknowledgement.externalKey))
@@ -147,14 +147,14 @@ import Testing
         }
     }
 
-    @Test func undeliverableReplyReopensTheCaseForItsOwner() async throws {
+    @Test func undeliverableReplyReopensTheCaseForItsAssignee() async throws {
         let refuses: ScriptedRelay.Script = { $0.hasPrefix("RCPT") ? "550 no such user" : nil }
         try await withNode(refuses) { scene in
             let made = try await submit(scene, "1@kund.example")
-            try await scene.ask(made.caseIDText, "Vilken sockel?")
-            let found = try await awaitCase(scene, made.caseIDText) { $0.status == .open }
-            #expect(found.owner == "sanna")
-            let told = try await awaitDeliveries(scene, made.caseIDText, 2)
+            try await scene.ask(made.idText, "Vilken sockel?")
+            let found = try await awaitCase(scene, made.idText) { $0.status == .open }
+            #expect(found.assignee == "sanna")
+            let told = try await awaitDeliveries(scene, made.idText, 2)
             #expect(told.allSatisfy { $0.text.contains("550 no such user") }, "\(told)")
             #expect(scene.relay.mails.isEmpty)
         }
@@ -166,15 +166,15 @@ import Testing
         defer { withExtendedLifetime(temporary) {} }
         let outbox = temporary.path + "/out@box"
         try await withNode { scene in
-            try await scene.node.set("mail-relay", to: outbox)
+            try await scene.node.set("email-relay", to: outbox)
             let made = try await submit(scene, "1@kund.example")
             try await eventually {
                 let status = try await scene.node.call(ClusterMethods.status)
                 return status.problems.contains { $0.kind == .relay && $0.reason.contains(outbox) }
             }
-            #expect(try await deliveries(scene, made.caseIDText).isEmpty)
+            #expect(try await deliveries(scene, made.idText).isEmpty)
             try #require(mkdir(outbox, 0o700) == 0)
-            #expect(try await awaitDeliveries(scene, made.caseIDText, 1).map(\.text) == [""])
+            #expect(try await awaitDeliveries(scene, made.idText, 1).map(\.text) == [""])
             let names = try FileManager.default.contentsOfDirectory(atPath: outbox)
             let texts = try names.map {
                 try String(contentsOfFile: "\(outbox)/\($0)", encoding: .utf8)
@@ -192,18 +192,18 @@ import Testing
         try await withNode(busy) { scene in
             let made = try await submit(scene, "1@kund.example", "Precedence: list\r\n")
             _ = try await scene.node.execute(
-                made.caseIDText,
+                made.idText,
                 .assignToMe(.init()),
                 token: scene.agent
             )
             let comment = ReplyAction.with { $0.text = "Vi tittar." }
-            _ = try await scene.node.execute(made.caseIDText, .comment(comment), token: scene.agent)
-            let waiting = try await awaitCase(scene, made.caseIDText) {
-                $0.deliveries.contains { !$0.problem.isEmpty }
+            _ = try await scene.node.execute(made.idText, .reply(comment), token: scene.agent)
+            let waiting = try await awaitCase(scene, made.idText) {
+                $0.deliveries.contains { !$0.error.isEmpty }
             }
-            #expect(waiting.deliveries.first?.problem.contains("451 later") == true)
+            #expect(waiting.deliveries.first?.error.contains("451 later") == true)
             isBusy.withLock { $0 = false }
-            _ = try await awaitCase(scene, made.caseIDText) { $0.deliveries.isEmpty }
+            _ = try await awaitCase(scene, made.idText) { $0.deliveries.isEmpty }
             let keys = try scene.mails().map(\.externalKey)
             #expect(keys.count == 2 && Set(keys).count == 1, "the same Message-ID")
         }
@@ -213,8 +213,8 @@ import Testing
     @Test func bounceIsRecordedOnTheCase() async throws {
         try await withNode { scene in
             let made = try await submit(scene, "1@kund.example", "Precedence: list\r\n")
-            try await scene.ask(made.caseIDText, "Vilken sockel?")
-            _ = try await awaitCase(scene, made.caseIDText) {
+            try await scene.ask(made.idText, "Vilken sockel?")
+            _ = try await awaitCase(scene, made.idText) {
                 $0.status == .pending && $0.deliveries.isEmpty
             }
             let key = try #require(scene.mails().first).externalKey
@@ -227,8 +227,8 @@ import Testing
                 from: "MAILER-DAEMON <mailer-daemon@kund.example>",
                 text: "Mailbox full"
             )
-            #expect(bounce.caseIDText == made.caseIDText && bounce.status == .open)
-            let told = try await deliveries(scene, made.caseIDText)
+            #expect(bounce.idText == made.idText && bounce.status == .open)
+            let told = try await deliveries(scene, made.idText)
             #expect(told.last?.text.contains("Mailbox full") == true, "\(told)")
         }
     }
@@ -239,8 +239,8 @@ import Testing
     @Test func bounceWithoutAMessageIDOnlyAddsANote() async throws {
         try await withNode { scene in
             let made = try await submit(scene, "1@kund.example", "Precedence: list\r\n")
-            try await scene.ask(made.caseIDText, "Vilken sockel?")
-            _ = try await awaitDeliveries(scene, made.caseIDText, 1)
+            try await scene.ask(made.idText, "Vilken sockel?")
+            _ = try await awaitDeliveries(scene, made.idText, 1)
             func report(_ id: String, on address: String) async throws -> SubmitResponse {
                 try await submit(
                     scene,
@@ -252,16 +252,16 @@ import Testing
                 )
             }
             let known = try await report("2@kund.example", on: "rolf@kund.example")
-            #expect(known.caseIDText == made.caseIDText && known.status == .pending)
-            let note = try await history(scene, made.caseIDText).last
+            #expect(known.idText == made.idText && known.status == .pending)
+            let note = try await history(scene, made.idText).last
             #expect(note?.kind == .note)
             #expect(note?.isReply == false)
             let foreign = try await report("3@kund.example", on: "nobody@kund.example")
-            #expect(foreign.outcome == .refused && foreign.caseIDText.isEmpty)
+            #expect(foreign.outcome == .rejected && foreign.idText.isEmpty)
             let again = try await report("3@kund.example", on: "nobody@kund.example")
-            #expect(again.outcome == .refused)
-            let refused = try await scene.node.call(IntakeMethods.refused, token: scene.agent)
-            #expect(refused.mails.count == 1, "listed once")
+            #expect(again.outcome == .rejected)
+            let refused = try await scene.node.call(IntakeMethods.listRejected, token: scene.agent)
+            #expect(refused.emails.count == 1, "listed once")
         }
     }
 
@@ -274,12 +274,12 @@ import Testing
             let words = ReplyAction.with { $0.text = "Byt glödlampan." }
             let draft = TextAction.with { $0.text = words.text }
             await #expect(throws: Refused.self) {
-                _ = try await scene.node.execute(made.caseIDText, .comment(words), token: robot)
+                _ = try await scene.node.execute(made.idText, .reply(words), token: robot)
             }
-            _ = try await scene.node.execute(made.caseIDText, .draft(draft), token: robot)
-            try await scene.node.putQueue("help") { $0.aiSendsUnseen = true }
-            _ = try await scene.node.execute(made.caseIDText, .comment(words), token: robot)
-            _ = try await awaitDeliveries(scene, made.caseIDText, 1)
+            _ = try await scene.node.execute(made.idText, .draft(draft), token: robot)
+            try await scene.node.putQueue("help") { $0.aiAutoReply = true }
+            _ = try await scene.node.execute(made.idText, .reply(words), token: robot)
+            _ = try await awaitDeliveries(scene, made.idText, 1)
             #expect(scene.relay.mails.count == 1, "a draft is no mail")
             let mail = try MailParser.parse(Array(try #require(scene.relay.mails.first).utf8))
             #expect(mail.automatic == .autoReply)
@@ -298,9 +298,9 @@ import Testing
         try await withNode { scene in
             let made = try await submit(scene, "1@kund.example")
             let other = try await submit(scene, "2@kund.example", text: "Something else")
-            _ = try await awaitDeliveries(scene, made.caseIDText, 1)
+            _ = try await awaitDeliveries(scene, made.idText, 1)
             let mail = try scene.mails()
-                .first { $0.fullText.contains(made.caseIDText) }
+                .first { $0.fullText.contains(made.idText) }
             let words = try #require(mail).text.split(whereSeparator: \.isWhitespace)
             let link = try #require(
                 words.last { $0.hasPrefix("https://desk.example.com/sv/case#") }
@@ -313,34 +313,34 @@ import Testing
                 try await scene.node.call(DirectoryMethods.signIn, token: String(forged))
             }
             let me = try await scene.node.call(DirectoryMethods.me, token: token)
-            #expect(me.onlyCase == made.caseIDText && me.role == .requester)
+            #expect(me.onlyCase == made.idText && me.role == .requester)
             let answer = ReplyAction.with { $0.text = "It is E27" }
-            _ = try await scene.node.execute(made.caseIDText, .comment(answer), token: token)
+            _ = try await scene.node.execute(made.idText, .reply(answer), token: token)
             let list = try await scene.node.call(CasesMethods.list, token: token)
-            #expect(list.cases.map(\.idText) == [made.caseIDText])
+            #expect(list.cases.map(\.idText) == [made.idText])
             let counts = try await scene.node.call(CasesMethods.count, token: token) {
                 $0.lists = [ListRequest()]
             }
             #expect(counts.counts == [1])
             await #expect(throws: Refused.self) {
-                _ = try await scene.node.execute(other.caseIDText, .comment(answer), token: token)
+                _ = try await scene.node.execute(other.idText, .reply(answer), token: token)
             }
             await #expect(throws: Refused.self) {
                 _ = try await scene.node.create("One more", token: token)
             }
             // The link does not allow changing the address or the title, or deleting the case.
-            let elsewhere = UpdateAction.with { $0.requesterAddress = "eve@evil.example" }
+            let elsewhere = UpdateAction.with { $0.requesterEmail = "eve@evil.example" }
             let forbidden: [ExecuteRequest.Action] = [
                 .update(elsewhere), .update(.with { $0.title = "Mine" }), .delete(.init()),
             ]
             for action in forbidden {
                 let refused = await refusal {
-                    try await scene.node.execute(made.caseIDText, action, token: token)
+                    try await scene.node.execute(made.idText, action, token: token)
                 }
                 #expect(refused?.detail.kind == "not-by-link")
             }
             // Staff can see that the comment was made through the mail's link.
-            let entries = try await history(scene, made.caseIDText)
+            let entries = try await history(scene, made.idText)
             let said = entries.first { $0.text == answer.text }
             #expect(said?.author.byLink == true && said?.author.email == "rolf@kund.example")
             #expect(entries.first?.author.byLink == false)
@@ -352,16 +352,16 @@ import Testing
             }
             #expect(ended?.code == .unauthenticated)
             try await scene.node.call(DirectoryMethods.signIn, token: code)
-            _ = try await scene.node.execute(made.caseIDText, .comment(answer), token: token)
+            _ = try await scene.node.execute(made.idText, .reply(answer), token: token)
             // After staff correct the customer's address, the link sent to the old address stops
             // working.
             _ = try await scene.node.execute(
-                made.caseIDText,
-                .update(.with { $0.requesterAddress = "ben@kund.example" }),
+                made.idText,
+                .update(.with { $0.requesterEmail = "ben@kund.example" }),
                 token: scene.agent
             )
             let gone = await refusal {
-                try await scene.node.execute(made.caseIDText, .comment(answer), token: token)
+                try await scene.node.execute(made.idText, .reply(answer), token: token)
             }
             #expect(gone?.code == .notFound)
             // Corrupt the middle of the token, because the last Base64 character may contain unused
@@ -375,20 +375,20 @@ import Testing
         }
     }
 
-    func history(_ scene: Scene, _ id: String) async throws -> [CaseEntry] {
+    func history(_ scene: Scene, _ id: String) async throws -> [Entry] {
         try await scene.node.history(id, token: scene.agent)
     }
 
     /// Takes a case and solves it, with a message to the customer.
     func solve(_ scene: Scene, _ id: String) async throws {
         _ = try await scene.node.execute(id, .assignToMe(.init()), token: scene.agent)
-        let solution = SolutionAction.with {
+        let solution = ResolveAction.with {
             $0.note = "bulb"
             $0.message = "Byt glödlampan."
         }
         _ = try await scene.node.execute(
             id,
-            .proposeSolution(solution),
+            .resolve(solution),
             token: scene.agent
         )
     }
@@ -397,11 +397,11 @@ import Testing
     /// the mail.
     func solved(_ scene: Scene) async throws -> (id: String, mail: IncomingContact) {
         let made = try await submit(scene, "1@kund.example", "Precedence: list\r\n")
-        try await solve(scene, made.caseIDText)
-        _ = try await awaitCase(scene, made.caseIDText) {
+        try await solve(scene, made.idText)
+        _ = try await awaitCase(scene, made.idText) {
             $0.status == .resolved && $0.deliveries.isEmpty
         }
         let text = try #require(scene.relay.mails.last)
-        return (made.caseIDText, try MailParser.parse(Array(text.utf8)))
+        return (made.idText, try MailParser.parse(Array(text.utf8)))
     }
 }

@@ -9,17 +9,17 @@ extension MailTests {
     @Test func silentCustomerGetsAReminderAndTheCaseReturns() async throws {
         try await withNode { scene in
             try await scene.node.putQueue("help") {
-                $0.acknowledges = false
+                $0.sendAcknowledgement = false
                 $0.remindAfter = "1s"
-                $0.silenceAfter = "3s"
+                $0.noReplyTimeout = "3s"
             }
-            let id = try await submit(scene, "silent@kund.example").caseIDText
+            let id = try await submit(scene, "silent@kund.example").idText
             try await scene.ask(id, "Vilken lampa?")
-            _ = try await awaitCase(scene, id) { $0.noAnswer && $0.deliveries.isEmpty }
+            _ = try await awaitCase(scene, id) { $0.replyTimedOut && $0.deliveries.isEmpty }
             let mails = try scene.mails()
             #expect(mails.count == 2)
             let entries = try await history(scene, id)
-            let said = entries.filter { $0.kind == .comment }.map(\.text)
+            let said = entries.filter { $0.kind == .reply }.map(\.text)
             #expect(said.first == "Vilken lampa?" && said.count == 2)
             for (mail, text) in zip(mails, said) { #expect(mail.text.hasPrefix(text)) }
             // The reminder is in the customer's language and is marked as automatic.

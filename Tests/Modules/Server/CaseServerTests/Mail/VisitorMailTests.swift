@@ -6,7 +6,7 @@ import Testing
 
 @testable import CaseServer
 
-/// Tests what the owner of an address gets when a stranger has typed it.
+/// Tests what the assignee of an address gets when a stranger has typed it.
 extension MailTests {
     /// A short run makes a quarter of the calls.
     @Test func tenThousandBeginsFromOneAddressMakeTenCasesAndNoEmail() async throws {
@@ -22,7 +22,7 @@ extension MailTests {
                             // The addresses of one /64 are one address.
                             let refused = await refusal {
                                 try await node.begin("Cheap pills", from: "2001:db8::\(caller)") {
-                                    ($0.address, $0.form) = ("ann@kund.example", caller % 2 == 0)
+                                    ($0.email, $0.form) = ("ann@kund.example", caller % 2 == 0)
                                 }
                             }
                             kinds.append(refused?.detail.field ?? "created")
@@ -40,8 +40,8 @@ extension MailTests {
             #expect(cases.count == 11)
             // The queue does acknowledge: an email gets its own, and that is all that leaves.
             let email = try await submit(scene, "1@kund.example")
-            _ = try await awaitDeliveries(scene, email.caseIDText, 1)
-            #expect(try await node.call(CasesMethods.mails, token: scene.agent).count == 0)
+            _ = try await awaitDeliveries(scene, email.idText, 1)
+            #expect(try await node.call(CasesMethods.listOutbox, token: scene.agent).count == 0)
             #expect(
                 scene.relay.commands.filter { $0.hasPrefix("RCPT") } == [
                     "RCPT TO:<rolf@kund.example>"
@@ -56,8 +56,8 @@ extension MailTests {
             let node = scene.node
             try await node.addWidget(queue: "help")
             try await node.set("chat-email-delay", to: "1s")
-            let chat = try await node.begin { $0.address = "rolf@kund.example" }
-            let id = chat.caseIDText
+            let chat = try await node.begin { $0.email = "rolf@kund.example" }
+            let id = chat.idText
             try await solve(scene, id)
             try await eventually { !scene.relay.mails.isEmpty }
             let mail = try #require(try scene.mails().first)
@@ -70,13 +70,13 @@ extension MailTests {
                     "2@kund.example",
                     "In-Reply-To: <\(mail.externalKey)>\r\n"
                 )
-                #expect(reply.caseIDText == id && reply.outcome == .commented)
+                #expect(reply.idText == id && reply.outcome == .replied)
             } else {
                 let link = "ccl_" + (try #require(mail.text.firstMatch(of: /#ccl_([\w-]+)/)).1)
                 _ = try await node.execute(id, .acceptSolution(.init()), token: link)
                 _ = try await node.execute(
                     id,
-                    .submitSurvey(.init(rating: 1, text: "Call 070-123")),
+                    .rate(.init(rating: 1, text: "Call 070-123")),
                     token: link
                 )
             }
@@ -89,7 +89,7 @@ extension MailTests {
             while let bytes = try await events.next() {
                 let event = try WatchEvent(decoding: bytes, from: .response)
                 #expect(!event.actor.contains("rolf"))
-                if event.gone { break }
+                if event.removed { break }
             }
         }
     }
@@ -99,9 +99,9 @@ extension MailTests {
             try await scene.node.putQueue("help") { $0.remindAfter = "1s" }
             try await scene.node.addWidget(queue: "help")
             let form = try await scene.node.begin("Cheap pills") {
-                ($0.form, $0.name, $0.address) = (true, "Buy pills", "rolf@kund.example")
+                ($0.form, $0.name, $0.email) = (true, "Buy pills", "rolf@kund.example")
             }
-            try await scene.ask(form.caseIDText, "Which order?")
+            try await scene.ask(form.idText, "Which order?")
             try await eventually { scene.relay.mails.count == 2 }
             #expect(try scene.mails().map(\.allowsAutomaticAnswer) == [true, false])
             #expect(scene.relay.mails.map { $0.contains("pills") } == [false, false])

@@ -28,10 +28,10 @@ import Testing
         "store-threads": "64",
         "loop-threads": "64", "log-level": "trace", "phase-report": "phases",
         "peer-listen-host": "0.0.0.0", "advertise": "case2.example.com:7400",
-        "admin-token-file": "first.token", "mail-secret-file": "relay.secret",
+        "admin-token-file": "first.token", "email-secret-file": "relay.secret",
         "peers": "a,b:7401", "cluster-secret-file": "cluster.secret", "bootstrap": "true",
         "certificate-hosts": "help.example.com", "console-plaintext": "true",
-        "desk-address": "https://help.example.com", "trusted-proxies": "10.0.0.0/8 ::1",
+        "public-url": "https://help.example.com", "trusted-proxies": "10.0.0.0/8 ::1",
     ]
 
     @Test func everyOptionCanBeSetAndRead() throws {
@@ -57,7 +57,7 @@ import Testing
     }
 
     @Test(arguments: [
-        ("desk-address", "help.example.com"), ("trusted-proxies", "caddy"),
+        ("public-url", "help.example.com"), ("trusted-proxies", "caddy"),
         ("listen-port", "65536"), ("listen-port", "x"), ("shards", "0"), ("shards", "1025"),
         ("operations-listen-port", "65536"), ("operations-listen-port", "on"),
         ("plaintext", "yes"), ("log-level", "loud"), ("log-segment-bytes", "1"),

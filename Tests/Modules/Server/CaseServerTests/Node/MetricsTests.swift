@@ -62,7 +62,7 @@ import Testing
         #expect(pages.reduce(0) { $0 + $1.sum("casecluster_cases") } == 12)
         #expect(pages.reduce(0) { $0 + $1.sum("casecluster_group_is_leader") } == 3)
         #expect(pages.allSatisfy { $0.sum("casecluster_node_ready") == 1 })
-        #expect(pages.contains { $0.sum("casecluster_cases_waiting") > 0 })
+        #expect(pages.contains { $0.sum("casecluster_cases_unassigned") > 0 })
         #expect(pages.allSatisfy { $0.sum("casecluster_log_sync_seconds_count") > 0 })
         #expect(pages.reduce(0) { $0 + $1.sum("casecluster_command_commit_seconds_count") } >= 12)
         let created = pages.flatMap(\.samples).filter {

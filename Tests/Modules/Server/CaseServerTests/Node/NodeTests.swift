@@ -22,7 +22,7 @@ import Testing
         try await node.set("requester-budget", to: "100")
         let supervisor = try await node.add("sanna", .supervisor)
         let requester = try await node.add("rolf", .requester)
-        let id = try await node.create("hello", token: requester).caseIDText
+        let id = try await node.create("hello", token: requester).idText
         let long = String(repeating: "x", count: 250 * 1_024)
         for number in 0..<16 {
             _ = try await node.execute(
@@ -30,7 +30,7 @@ import Testing
                 .addTag(.with { $0.tag = "tag-\(number)" }),
                 token: supervisor
             )
-            _ = try await node.execute(id, .comment(.with { $0.text = long }), token: requester)
+            _ = try await node.execute(id, .reply(.with { $0.text = long }), token: requester)
         }
         for (token, size, comments) in [
             (requester, UInt32(1), 16), (requester, 500, 16), (supervisor, 3, 16),
@@ -40,7 +40,7 @@ import Testing
             var found = 0
             var next = ""
             repeat {
-                let page = try await node.call(CasesMethods.history, token: token) {
+                let page = try await node.call(CasesMethods.listEntries, token: token) {
                     $0.caseIDText = id
                     $0.pageToken = next
                     $0.pageSize = size
@@ -48,7 +48,7 @@ import Testing
                 #expect(page.entries.count <= Int(size))
                 try #require(!page.entries.isEmpty || page.nextPageToken.isEmpty)
                 numbers += page.entries.map(\.number)
-                found += page.entries.count { $0.kind == .comment }
+                found += page.entries.count { $0.kind == .reply }
                 next = page.nextPageToken
             } while !next.isEmpty
             #expect(found == comments, "page size \(size)")
@@ -62,9 +62,9 @@ import Testing
         let supervisor = try await node.add("sanna", .supervisor)
         var ids: Set<String> = []
         for number in 0..<23 {
-            ids.insert(try await node.create("case \(number)", token: supervisor).caseIDText)
+            ids.insert(try await node.create("case \(number)", token: supervisor).idText)
         }
-        for order in [nil, ListOrder.created, .queue, .work] {
+        for order in [nil, ListOrder.oldest, .queue, .work] {
             var seen: [String] = []
             var token = ""
             repeat {
@@ -77,7 +77,7 @@ import Testing
                 token = page.nextPageToken
             } while !token.isEmpty
             #expect(Set(seen) == ids && seen.count == ids.count, "\(order)")
-            if order == .created { #expect(seen == seen.sorted()) }
+            if order == .oldest { #expect(seen == seen.sorted()) }
         }
         let ask = ListRequest.with {
             $0.order = .queue
@@ -125,8 +125,8 @@ import Testing
             }
         }
         #expect(refused?.code == .resourceExhausted && refused?.detail.kind == "disk-full")
-        let found = try await node.get(first.caseIDText, token: supervisor)
-        #expect(found.idText == first.caseIDText, "reads go on")
+        let found = try await node.get(first.idText, token: supervisor)
+        #expect(found.idText == first.idText, "reads go on")
         faults.set { $0.isFull = false }
         var accepted: Receipt?
         let end = ContinuousClock.now + .seconds(30)
@@ -149,14 +149,14 @@ import Testing
         let stream = try node.watch(request, token: boss)
         var reader = stream.messages.makeAsyncIterator()
         _ = try await reader.next()
-        let one = try await node.create("one", token: boss).caseIDText
+        let one = try await node.create("one", token: boss).idText
         let close = ExecuteRequest.Action.close(.with { $0.notes = "done" })
         _ = try await node.execute(one, close, token: boss)
-        let two = try await node.create("two", token: boss).caseIDText
+        let two = try await node.create("two", token: boss).idText
         var seen: [String] = []
         while seen.count < 3, let bytes = try await reader.next() {
             let event = try WatchEvent(decoding: bytes, from: .response)
-            if !event.heartbeat { seen.append("\(event.caseIDText) \(event.gone)") }
+            if !event.heartbeat { seen.append("\(event.idText) \(event.removed)") }
         }
         // Compare as a set. Shards report independently, so only the changes of one case are
         // ordered.
@@ -175,7 +175,7 @@ import Testing
         let stream = try node.watch(WatchRequest(), token: other)
         var reader = stream.messages.makeAsyncIterator()
         _ = try await reader.next()
-        try await node.call(DirectoryMethods.removePrincipal) { $0.name = "olle" }
+        try await node.call(DirectoryMethods.removeUser) { $0.name = "olle" }
         _ = try await node.create("one", token: supervisor)
         #expect(await stream.endAfterHeartbeats()?.code == .unauthenticated)
         try await node.stop()
@@ -236,7 +236,7 @@ import Testing
 
     /// A filter with an unknown name is an error, because an empty list would wrongly suggest that
     /// there is no work.
-    @Test(arguments: ["queue", "team", "owner", "requester"])
+    @Test(arguments: ["queue", "team", "assignee", "requester"])
     func filterWithAnUnknownNameIsAnError(name: String) async throws {
         let node = try await RunningNode.start(in: temporary)
         let supervisor = try await node.add("sanna", .supervisor)
@@ -245,14 +245,14 @@ import Testing
                 switch name {
                 case "queue": $0.queue = value
                 case "team": $0.team = value
-                case "owner": $0.owner = value
+                case "assignee": $0.assignee = value
                 default: $0.requester = value
                 }
             }
         }
         let error = await refusal { try await list("nonesuch") }
         #expect(error?.detail.field == name)
-        try await list(["owner", "requester"].contains(name) ? "sanna" : "default")
+        try await list(["assignee", "requester"].contains(name) ? "sanna" : "default")
         try await node.stop()
     }
 
@@ -262,7 +262,7 @@ import Testing
         let supervisor = try await node.add("sanna", .supervisor)
         try await node.putQueue("billing")
         func create() async throws -> String {
-            try await node.create("hello", token: supervisor) { $0.queue = "billing" }.caseIDText
+            try await node.create("hello", token: supervisor) { $0.queue = "billing" }.idText
         }
         func remove() async throws {
             try await node.call(DirectoryMethods.removeQueue) { $0.name = "billing" }

@@ -95,9 +95,9 @@ import Testing
     @Test func aStartingNodeIsAliveAndAStoppingOneIsNotReady() async throws {
         let health = NodeHealth()
         #expect(try await health.failures().isEmpty)
-        #expect(health.objections.count == 1)
+        #expect(health.notReadyReasons.count == 1)
         health.stops()
-        #expect(health.objections == ["the node is stopping"])
+        #expect(health.notReadyReasons == ["the node is stopping"])
         #expect(try await health.failures().isEmpty)
     }
 

@@ -43,13 +43,13 @@ extension RunningNode {
     func begin(
         _ text: String = "My parcel is late",
         from network: String = "203.0.113.1",
-        _ change: (inout BeginRequest) -> Void = { _ in }
+        _ change: (inout StartRequest) -> Void = { _ in }
     ) async throws -> VisitorReceipt {
-        var request = BeginRequest.with {
-            ($0.widget, $0.key, $0.text) = ("shop", UUID().uuidString, text)
+        var request = StartRequest.with {
+            ($0.widget, $0.idempotencyKey, $0.text) = ("shop", UUID().uuidString, text)
         }
         change(&request)
-        return try await visit(VisitorsMethods.begin, request, from: network)
+        return try await visit(VisitorsMethods.start, request, from: network)
     }
 
     @discardableResult
@@ -59,8 +59,8 @@ extension RunningNode {
         files: [String] = [],
         token: String
     ) async throws -> VisitorReceipt {
-        let line = SendLineRequest.with {
-            ($0.text, $0.idempotencyKey, $0.files) = (text, key, files)
+        let line = SendMessageRequest.with {
+            ($0.text, $0.idempotencyKey, $0.attachments) = (text, key, files)
         }
         return try await visit(VisitorsMethods.send, line, token: token)
     }

@@ -166,22 +166,22 @@ extension RPCClientStream {
 }
 
 extension RunningNode {
-    /// Adds a principal and returns its token.
+    /// Adds a user and returns its token.
     func add(
         _ name: String,
         _ role: Role,
         teams: [String] = [],
         admin: String? = nil,
-        _ change: (inout Principal) -> Void = { _ in }
+        _ change: (inout User) -> Void = { _ in }
     ) async throws -> String {
-        try await call(DirectoryMethods.putPrincipal, token: admin) {
-            $0.principal.name = name
-            $0.principal.role = role
-            $0.principal.teams = teams
-            if role == .requester { $0.principal.addresses = ["\(name)@example.com"] }
-            change(&$0.principal)
+        try await call(DirectoryMethods.putUser, token: admin) {
+            $0.user.name = name
+            $0.user.role = role
+            $0.user.teams = teams
+            if role == .requester { $0.user.emails = ["\(name)@example.com"] }
+            change(&$0.user)
         }
-        return try await call(DirectoryMethods.issueToken, token: admin) { $0.principal = name }
+        return try await call(DirectoryMethods.issueToken, token: admin) { $0.user = name }
             .secret
     }
 
@@ -206,8 +206,8 @@ extension RunningNode {
         try await call(CasesMethods.get, token: token) { $0.caseIDText = id }
     }
 
-    func history(_ id: String, token: String) async throws -> [CaseEntry] {
-        try await call(CasesMethods.history, token: token) { $0.caseIDText = id }.entries
+    func history(_ id: String, token: String) async throws -> [Entry] {
+        try await call(CasesMethods.listEntries, token: token) { $0.caseIDText = id }.entries
     }
 
     func create(
@@ -229,7 +229,7 @@ extension RunningNode {
             token: token,
             seconds: seconds
         )
-        try await leaveTick(of: CaseID(receipt.caseIDText), at: node.time)
+        try await leaveTick(of: CaseID(receipt.idText), at: node.time)
         return receipt
     }
 

@@ -21,20 +21,20 @@ struct AuditPages: SectionPages {
     private static let rowsMax: UInt32 = 50
 
     let request: SettingsRequest
-    let staff: [Principal]
-    let log: ChangesResponse
+    let staff: [User]
+    let log: ListAuditLogResponse
     /// The sections' words by the kinds of the changes.
-    var words: [String: [(words: AuditWords, details: AuditWords.Details)]] = [:]
+    var words: [String: [(words: AuditDescriptions, details: AuditDescriptions.Details)]] = [:]
     /// The result of checking the hash chain, if the admin asked for it.
-    var verdict: VerifyChangesResponse?
+    var verdict: VerifyAuditLogResponse?
 
-    private var changes: [DirectoryChange] { log.changes }
+    private var changes: [AuditEvent] { log.events }
 
     static func load(_ calls: SettingsCalls) async throws -> Self {
         var page = try await Self(
             request: calls.request,
             staff: calls.staff(),
-            log: calls.directory.changes(
+            log: calls.directory.listAuditLog(
                 pageSize: rowsMax,
                 pageToken: calls.query["page"],
                 options: calls.options
@@ -48,7 +48,7 @@ struct AuditPages: SectionPages {
             }
         }
         if !calls.query["verify"].isEmpty {
-            page.verdict = try await calls.directory.verifyChanges(options: calls.options)
+            page.verdict = try await calls.directory.verifyAuditLog(options: calls.options)
         }
         return page
     }
@@ -64,7 +64,7 @@ struct AuditPages: SectionPages {
             let restore: HTML? = isRestorable(change) ? restoreButton(for: change) : nil
             return """
                 <li><div><p>\(sentence)</p>\(values(of: change))</div>\(restore)\
-                <small title="\(change.origin)">\(Frame.time(change.atMs))</small></li>
+                <small title="\(change.origin)">\(Frame.time(change.createdAtMs))</small></li>
                 """
         }
         let older: HTML? =
@@ -82,27 +82,27 @@ struct AuditPages: SectionPages {
         ).html
     }
 
-    private func notice(_ verdict: VerifyChangesResponse) -> HTML {
+    private func notice(_ verdict: VerifyAuditLogResponse) -> HTML {
         verdict.broken == 0
             ? SettingsPage.success(t("The log is intact. No entry has been altered."))
             : SettingsPage.failure(t("The log was altered at entry \(verdict.broken)."))
     }
 
-    private func sentence(for change: DirectoryChange) -> HTML {
+    private func sentence(for change: AuditEvent) -> HTML {
         let said = AuditSentence(t: t, change: change, staff: staff)
         let all = words[change.subject, default: []].compactMap { $0.words.sentence(said) }
         return all.first ?? t.markup("\(said.who) changed the settings.")
     }
 
     /// True for the newest removal of an entry that is still gone.
-    private func isRestorable(_ change: DirectoryChange) -> Bool {
+    private func isRestorable(_ change: AuditEvent) -> Bool {
         let lists = words[change.subject, default: []].compactMap { $0.details.existing }
         guard change.removed, !change.name.isEmpty, !lists.isEmpty else { return false }
         let newest = changes.first { ($0.subject, $0.name) == (change.subject, change.name) }
         return !lists.joined().contains(change.name) && newest?.number == change.number
     }
 
-    private func values(of change: DirectoryChange) -> HTML? {
+    private func values(of change: AuditEvent) -> HTML? {
         let known = words[change.subject, default: []]
         guard !change.removed, known.contains(where: { $0.words.showsValues(change) }) else {
             return nil
@@ -129,20 +129,20 @@ struct AuditPages: SectionPages {
 
 /// The words for the changes that are made outside the settings.
 extension AuditPages {
-    static var audit: [AuditWords] {
+    static var audit: [AuditDescriptions] {
         [
-            AuditWords(
+            AuditDescriptions(
                 subject: "view",
                 sentence: { viewSentence($0) },
                 details: { viewLabels($0.t) }
             ),
-            AuditWords(
+            AuditDescriptions(
                 subject: "article",
                 sentence: { articleSentence($0) },
                 details: { articleLabels($0.t) }
             ),
-            AuditWords(subject: "node", sentence: { nodeSentence($0) }),
-            AuditWords(
+            AuditDescriptions(subject: "node", sentence: { nodeSentence($0) }),
+            AuditDescriptions(
                 subject: "restoration",
                 sentence: { $0.t.markup("\($0.who) opened the restored cluster.") }
             ),
@@ -158,13 +158,13 @@ extension AuditPages {
         )
     }
 
-    private static func viewLabels(_ t: Language) -> AuditWords.Details {
+    private static func viewLabels(_ t: Language) -> AuditDescriptions.Details {
         let labels: KeyValuePairs<String, String> = [
             "name": t("Name"), "statuses": t("Status"), "priority": t("Priority"),
-            "queue": t("Queue"), "owner": t("Assignee"), "tag": t("Tag"),
+            "queue": t("Queue"), "assignee": t("Assignee"), "tag": t("Tag"),
             "channel": t("Channel"), "words": t("Words"), "order": t("Sort"),
         ]
-        return AuditWords.Details(labels: labels.map { AuditLabel($0.key, $0.value) })
+        return AuditDescriptions.Details(labels: labels.map { AuditLabel($0.key, $0.value) })
     }
 
     private static func articleSentence(_ said: AuditSentence) -> HTML {
@@ -176,8 +176,8 @@ extension AuditPages {
         )
     }
 
-    private static func articleLabels(_ t: Language) -> AuditWords.Details {
-        AuditWords.Details(labels: [
+    private static func articleLabels(_ t: Language) -> AuditDescriptions.Details {
+        AuditDescriptions.Details(labels: [
             AuditLabel("display_name", t("Title")), AuditLabel("language", t("Language")),
             AuditLabel("version", t("Version")),
             AuditLabel("question_count", t("Example questions")),

@@ -48,7 +48,7 @@ struct AutomaticEmailPages: RulePages {
         let standard = t("Leave it empty for a standard text in the customer's language.")
         return [
             CompanyRule(
-                rule: .acknowledge,
+                rule: .sendAcknowledgement,
                 label: t("Acknowledge each email that opens a case"),
                 control: Toggle(on: "on", off: "off"),
                 hint: t("The customer learns at once that the email has arrived.")
@@ -83,8 +83,8 @@ struct AutomaticEmailPages: RulePages {
                 hint: t("Leave it empty for a standard text in the customer's language.")
             ),
             CompanyRule(
-                rule: .silenceAfter,
-                label: t("Return the case to its owner after"),
+                rule: .noReplyTimeout,
+                label: t("Return the case to its assignee after"),
                 control: DurationControl(units: [.days, .hours], range: range),
                 hint: t("This also applies to a case that is parked without a date.")
             ),

@@ -128,7 +128,7 @@ struct BackupPages: SectionPages {
         }
         lines += status.problems.map {
             SettingsPage.failure(
-                t("Node \($0.node) can't write to the backup."),
+                t("Node \($0.nodeID) can't write to the backup."),
                 because: $0.reason
             )
         }
@@ -144,11 +144,11 @@ struct BackupPages: SectionPages {
             ? "\(t("No test restore has passed yet."))"
             : t.markup("Last passed: \(Frame.time(status.verifiedAtMs))")
         let failure: HTML? =
-            status.drill.problem.isEmpty
+            status.drill.error.isEmpty
             ? nil
             : SettingsPage.failure(
                 t("The last test restore failed."),
-                because: status.drill.problem
+                because: status.drill.error
             )
         return """
             <section><h2>\(t("Test restore"))</h2><p class="soft">\(t("Once a week the backup is restored as a test, and every case in it is checked."))</p>
@@ -218,14 +218,16 @@ extension BackupPages {
         return Response(page.html, status: status)
     }
 
-    static var audit: [AuditWords] {
-        let words = AuditWords(
+    static var audit: [AuditDescriptions] {
+        let words = AuditDescriptions(
             subject: "backup",
             sentence: { sentence($0) },
             details: { calls in
                 let t = calls.t
                 let keep = AuditLabel("keep", t("Keep backups for"), retention)
-                return AuditWords.Details(labels: [AuditLabel("location", t("Location")), keep])
+                return AuditDescriptions.Details(labels: [
+                    AuditLabel("location", t("Location")), keep,
+                ])
             }
         )
         return [words]

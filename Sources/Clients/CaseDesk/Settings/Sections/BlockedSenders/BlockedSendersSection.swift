@@ -23,7 +23,7 @@ struct BlockedSenderPages: SectionPages {
     private static let rowsMax = 100
 
     let request: SettingsRequest
-    let staff: [Principal]
+    let staff: [User]
     let senders: [BlockedSender]
 
     static func load(_ calls: SettingsCalls) async throws -> Self {
@@ -158,9 +158,9 @@ extension BlockedSenderPages {
         }
     }
 
-    static var audit: [AuditWords] {
+    static var audit: [AuditDescriptions] {
         [
-            AuditWords(
+            AuditDescriptions(
                 subject: "blocked-sender",
                 sentence: { sentence($0) },
                 showsValues: { _ in false }

@@ -45,7 +45,7 @@ struct BrandPages: SettingsFormPages {
     var editor: SettingsEditor {
         let link = TextControl(kind: .line("url"), bytesMax: RequestLimits.urlBytesMax)
         let properties: [Property<SettingTexts>] = [
-            setting("centre-name", t("Company name"), TextControl()),
+            setting("company-name", t("Company name"), TextControl()),
             setting(
                 "website",
                 t("Website"),
@@ -74,7 +74,7 @@ struct BrandPages: SettingsFormPages {
     }
 
     private var preview: HTML {
-        let needsAddress = !brand.logo.isEmpty && settings["desk-address", default: ""].isEmpty
+        let needsAddress = !brand.logo.isEmpty && settings["public-url", default: ""].isEmpty
         let general: HTML =
             #"<a class="link" href="\#(SettingsSection.general.path)">\#(SettingsSection.general.title(t))</a>"#
         let warning: HTML =
@@ -89,8 +89,8 @@ struct BrandPages: SettingsFormPages {
         said.field == "brand-color" ? said.t.markup("\(said.who) changed the brand color.") : nil
     }
 
-    static var audit: [AuditWords] {
-        let logo = AuditWords(
+    static var audit: [AuditDescriptions] {
+        let logo = AuditDescriptions(
             subject: "logo",
             sentence: { said in
                 let (t, who) = (said.t, said.who)

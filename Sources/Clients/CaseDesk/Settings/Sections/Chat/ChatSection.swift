@@ -31,7 +31,7 @@ struct LiveChatPages: WidgetPages {
             let widgets = try await calls.widgets()
             let widget = try DeskRoutes.found(widgets.first { $0.name == calls.query["name"] })
             // A reload of the page with the new key must not replace a key that a site now uses.
-            guard "\(widget.keyMadeAtMs)" == form["replaces"] else {
+            guard "\(widget.keyCreatedAtMs)" == form["replaces"] else {
                 return .redirect(to: calls.url(nil, ["name": widget.name]))
             }
             let key = try await calls.directory.newSigningKey(
@@ -112,7 +112,7 @@ struct LiveChatPages: WidgetPages {
             SettingsPage.button(
                 label,
                 action: url("\(section.path)/key", ["name": widget.name]),
-                ["replaces": "\(widget.keyMadeAtMs)"],
+                ["replaces": "\(widget.keyCreatedAtMs)"],
                 look: look
             )
         }
@@ -124,10 +124,10 @@ struct LiveChatPages: WidgetPages {
             \(button(t("Replace signing key"), look: "danger"))
             """
         let key: HTML =
-            widget.keyMadeAt == nil
+            widget.keyCreatedAt == nil
             ? button(t("Create signing key"))
             : """
-            <p>\(t.markup("The signing key was created \(Frame.time(widget.keyMadeAtMs))."))</p>\
+            <p>\(t.markup("The signing key was created \(Frame.time(widget.keyCreatedAtMs))."))</p>\
             \(newKey == nil ? fold(t("How your website signs"), signing(widget)) : nil)\(fold(t("Lost or leaked key"), replace))
             """
         return """

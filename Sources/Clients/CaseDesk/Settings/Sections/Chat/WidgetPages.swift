@@ -42,7 +42,7 @@ extension WidgetPages {
 
     /// The address under which visitors reach the desk.
     var base: String {
-        settings["desk-address"].flatMap { $0.isEmpty ? nil : $0 } ?? request.origin
+        settings["public-url"].flatMap { $0.isEmpty ? nil : $0 } ?? request.origin
     }
 
     /// Most companies have one widget, so the section opens the first instead of a list.

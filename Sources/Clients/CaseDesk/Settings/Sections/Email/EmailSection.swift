@@ -40,7 +40,7 @@ struct EmailPages: SettingsFormPages {
         return switch said.field {
         case "signature": t.markup("\(who) changed the company's signature.")
         case "sender-name": t.markup("\(who) changed the sender name.")
-        case "mail-relay": t.markup("\(who) changed the mail relay.")
+        case "email-relay": t.markup("\(who) changed the mail relay.")
         default: nil
         }
     }
@@ -94,13 +94,13 @@ struct EmailPages: SettingsFormPages {
     private var relay: [Property<SettingTexts>] {
         [
             setting(
-                "mail-relay",
+                "email-relay",
                 t("Mail relay"),
                 RelayControl(),
                 hint: t("It sends the email of queues that have no connected mailbox.")
             ),
             setting(
-                "mail-return-tags",
+                "email-return-tags",
                 t("Use tagged return addresses"),
                 Toggle(on: "on", off: "off"),
                 hint: t(
@@ -120,14 +120,14 @@ struct EmailPages: SettingsFormPages {
         }
         return [
             setting(
-                "trusted-mail-server",
+                "trusted-email-server",
                 t("Your mail servers"),
                 hosts,
                 hint: t("Their checks decide whether a sender is verified. One on each line."),
                 invalid: invalid
             ),
             setting(
-                "mail-domains",
+                "email-domains",
                 t("Your email domains"),
                 hosts,
                 hint: t(
@@ -136,7 +136,7 @@ struct EmailPages: SettingsFormPages {
                 invalid: invalid
             ),
             setting(
-                "mail-forms",
+                "email-forms",
                 t("Web forms that write for customers"),
                 addresses,
                 hint: t("One address on each line. Their Reply-To header names the customer.")
@@ -197,7 +197,7 @@ struct RelayControl: Control {
             ("", t("No relay")), ("smtp", t("SMTP server with STARTTLS")),
             ("smtps", t("SMTP server with TLS")), ("folder", t("A folder, for trying things out")),
         ])
-        let secret = t("Each node reads the password from its --mail-secret-file.")
+        let secret = t("Each node reads the password from its --email-secret-file.")
         return """
             \(field)<div data-relay="server">\(form.field("\(name).host", t("Server")))\
             \(form.field("\(name).port", t("Port"), attributes: #"inputmode="numeric""#))\

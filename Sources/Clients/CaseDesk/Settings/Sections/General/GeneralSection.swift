@@ -32,33 +32,33 @@ struct GeneralPages: SettingsFormPages {
         SettingsEditor(
             subject: settings,
             groups: [.init(properties: company), .init(title: t("Cases"), properties: caseTimes)],
-            proposals: lacksAddress ? ["desk-address": request.origin] : [:]
+            proposals: lacksAddress ? ["public-url": request.origin] : [:]
         )
     }
 
     static func sentence(_ said: AuditSentence) -> HTML? {
         let (t, who) = (said.t, said.who)
         return switch said.field {
-        case "centre-name": t.markup("\(who) changed the company name.")
-        case "desk-address": t.markup("\(who) changed the public address.")
+        case "company-name": t.markup("\(who) changed the company name.")
+        case "public-url": t.markup("\(who) changed the public address.")
         case "zone": t.markup("\(who) changed the time zone.")
         case "default-queue": t.markup("\(who) changed the default queue.")
         default: nil
         }
     }
 
-    private var lacksAddress: Bool { settings["desk-address", default: ""].isEmpty }
+    private var lacksAddress: Bool { settings["public-url", default: ""].isEmpty }
 
     private var company: [Property<SettingTexts>] {
         [
             setting(
-                "centre-name",
+                "company-name",
                 t("Company name"),
                 TextControl(),
                 hint: t("Customers see it in emails and on their pages.")
             ),
             setting(
-                "desk-address",
+                "public-url",
                 t("Public address"),
                 TextControl(kind: .line("url"), attributes: lacksAddress ? "data-origin" : ""),
                 hint: lacksAddress

@@ -95,7 +95,7 @@ struct WeekGrid: Control {
         let used = rows.filter { !isBlank($0, in: form) }
         for row in used.isEmpty ? [rows[0]] : used {
             let ends = ["\(row).from", "\(row).to"].map { name -> UInt16? in
-                if case .daily(let minute) = NightSchedule(form[name]) { return UInt16(minute) }
+                if case .daily(let minute) = ArchiveSchedule(form[name]) { return UInt16(minute) }
                 form.reject(name, t("Enter a time of day."))
                 return nil
             }
@@ -136,7 +136,7 @@ struct WeekGrid: Control {
     }
 
     private static func time(_ minute: UInt16) -> String {
-        "\(NightSchedule.daily(minute: Int(minute)))"
+        "\(ArchiveSchedule.daily(minute: Int(minute)))"
     }
 }
 

@@ -36,15 +36,15 @@ struct HoursPages: RulePages {
     private var hourRules: [CompanyRule] {
         [
             CompanyRule(
-                rule: .hours,
+                rule: .businessHours,
                 label: t("Business hours"),
-                control: Worded(WeekGrid(), "always")
+                control: EmptyAsKeyword(WeekGrid(), "always")
             ),
-            CompanyRule(rule: .zone, label: t("Time zone"), control: Choice.zones),
+            CompanyRule(rule: .timeZone, label: t("Time zone"), control: Choice.zones),
             CompanyRule(
                 rule: .holidays,
                 label: t("Holidays"),
-                control: Worded(Holidays(), "none"),
+                control: EmptyAsKeyword(Holidays(), "none"),
                 hint: t("You are closed all day on these dates.")
             ),
         ]

@@ -48,13 +48,13 @@ struct LimitPages: SettingsFormPages {
     private var email: [Property<SettingTexts>] {
         [
             setting(
-                "mail-rate",
+                "email-rate",
                 t("Limit for the relay"),
                 NumberControl(1...1_000_000, empty: "0", unit: t("emails a minute")),
                 hint: t("Leave it empty for no limit.")
             ),
             setting(
-                "automatic-mails",
+                "automatic-emails",
                 t("Limit of acknowledgements to one address"),
                 NumberControl(1...1_000, unit: t("emails an hour"))
             ),

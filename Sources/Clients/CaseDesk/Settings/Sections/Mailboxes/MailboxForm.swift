@@ -7,12 +7,12 @@ import WebPages
 struct MailboxForm {
     /// The way of signing in.
     enum Kind {
-        case provider(MailProvider)
+        case provider(EmailProvider)
         case password
         /// OAuth at a provider that the cluster does not know yet.
         case newProvider
 
-        init(id: String, among providers: [MailProvider]) {
+        init(id: String, among providers: [EmailProvider]) {
             let known = providers.first { Kind.provider($0).id == id }.map(Kind.provider)
             self = known ?? (id == Kind.newProvider.id ? .newProvider : .password)
         }
@@ -40,12 +40,12 @@ struct MailboxForm {
     var notice: HTML = .nothing
 
     private var t: Language { data.t }
-    private var hasRelay: Bool { data.settings["mail-relay"]?.isEmpty == false }
+    private var hasRelay: Bool { data.settings["email-relay"]?.isEmpty == false }
 
     /// The URL to which an OAuth provider sends the browser back. It must have the host for which
     /// the admin has a session, and be the one that is registered with the provider.
     var redirect: String {
-        let address = data.settings["desk-address"] ?? ""
+        let address = data.settings["public-url"] ?? ""
         return (address.isEmpty ? data.request.origin : address) + "/mailboxes"
     }
 
@@ -59,20 +59,20 @@ struct MailboxForm {
         if case .provider(let provider) = kind { form.values["client"] = provider.clientID }
         guard let mailbox else { return }
         let values = [
-            "address": mailbox.address, "queue": mailbox.queue, "imap": mailbox.imap,
+            "address": mailbox.email, "queue": mailbox.queue, "imap": mailbox.imap,
             "smtp": mailbox.smtp, "user": mailbox.user, "smtp-user": mailbox.smtpUser,
             "relay": mailbox.usesRelay ? "on" : "",
         ]
         for (name, value) in values { form.values[name] = value }
     }
 
-    init(_ data: MailboxPages, for mailbox: Mailbox, among providers: [MailProvider]) {
+    init(_ data: MailboxPages, for mailbox: Mailbox, among providers: [EmailProvider]) {
         let provider = providers.first { $0.name == mailbox.provider }
         self.init(data, provider.map(Kind.provider) ?? .password, for: mailbox)
     }
 
     /// Creates the form that was submitted, and checks it.
-    init(_ data: MailboxPages, typed: FormValues, among providers: [MailProvider]) {
+    init(_ data: MailboxPages, typed: FormValues, among providers: [EmailProvider]) {
         let name = typed["provider"]
         let id = typed.given("form") == Kind.newProvider.id ? nil : name
         let known = providers.first { $0.name == id }.map(Kind.provider)
@@ -93,14 +93,14 @@ struct MailboxForm {
 
     var mailbox: Mailbox {
         .with {
-            ($0.address, $0.queue, $0.user) = (form["address"], form["queue"], form["user"])
+            ($0.email, $0.queue, $0.user) = (form["address"], form["queue"], form["user"])
             ($0.imap, $0.smtp, $0.provider) = (form["imap"], form["smtp"], form["provider"])
             ($0.smtpUser, $0.usesRelay) = (form["smtp-user"], !form["relay"].isEmpty)
             $0.imports = form["imports"]
         }
     }
 
-    var provider: MailProvider {
+    var provider: EmailProvider {
         .with {
             ($0.name, $0.clientID, $0.scopes) = (form["provider"], form["client"], form["scopes"])
             ($0.authorizeURL, $0.tokenURL) = (form["authorize"], form["token"])
@@ -155,7 +155,7 @@ struct MailboxForm {
             """
         var fields: HTML = "\(address)\(signIn)\(other)"
         if !isPassword {
-            var known = MailProvider()
+            var known = EmailProvider()
             if case .provider(let provider) = kind { known = provider }
             let steps = OAuthSteps(t: t, provider: known, redirect: redirect)
             fields = steps.html(client: "\(signIn)", mailbox: "\(address)\(other)")

@@ -7,7 +7,7 @@ import WebPages
 struct MailboxesPage {
     let data: MailboxPages
     /// The latest emails that became no case. Nil if they could not be read.
-    let refused: [RefusedMail]?
+    let refused: [RejectedEmail]?
     var notice: HTML = .nothing
     /// The submitted form of a test email, and the test's progress.
     var test: (form: Form, progress: TestMailboxResponse?)?
@@ -42,23 +42,23 @@ struct MailboxesPage {
             "\(server) · Queue \(queue) · Connected \(Frame.time(mailbox.connectedAtMs))"
         )
         let problem: HTML? =
-            mailbox.problem.isEmpty
-            ? nil : SettingsPage.failure(t("This mailbox has a problem."), because: mailbox.problem)
+            mailbox.error.isEmpty
+            ? nil : SettingsPage.failure(t("This mailbox has a problem."), because: mailbox.error)
         let disconnect = SettingsPage.button(
             t("Disconnect"),
             action: data.url("/mailboxes/remove"),
-            ["address": mailbox.address],
+            ["address": mailbox.email],
             look: "bare"
         )
         return """
-            <section class="card"><header>\(Icon.mail.html())<h2 translate="no">\(mailbox.address)</h2>\
-            <a class="button" href="\(data.url(nil, ["change": mailbox.address]))">\(t("Change"))</a>\(disconnect)</header>\
+            <section class="card"><header>\(Icon.mail.html())<h2 translate="no">\(mailbox.email)</h2>\
+            <a class="button" href="\(data.url(nil, ["change": mailbox.email]))">\(t("Change"))</a>\(disconnect)</header>\
             <p class="soft">\(facts)</p>\(problem)\(backlog(of: mailbox))\(testForm(mailbox, number: number))</section>
             """
     }
 
     private func testForm(_ mailbox: Mailbox, number: Int) -> HTML {
-        let test = test?.form["address"] == mailbox.address ? test : nil
+        let test = test?.form["address"] == mailbox.email ? test : nil
         let form = test?.form ?? Form(t, FormValues(["me": data.session.me.email]))
         var field = form.field("me", t("Your own address"), .line("email"), isRequired: true)
         field.id = "me-\(number)"
@@ -67,12 +67,12 @@ struct MailboxesPage {
         let steps = (test?.progress?.steps ?? []).map { step -> HTML in
             #"<li class="row fine">\#(Icon.check.html())\#(step.words(t))</li>"#
         }
-        let reason = test?.progress?.problem ?? ""
+        let reason = test?.progress?.error ?? ""
         let failure: HTML? =
             reason.isEmpty ? nil : SettingsPage.failure(t("The test failed."), because: reason)
         return """
             <form method="post" action="\(data.url("/mailboxes/test"))" class="line" novalidate data-plain \(isRunning ? "data-poll" : "")>\
-            \(Frame.hidden("address", mailbox.address))\(Frame.hidden("key", isRunning ? form["key"] : "\(data.key)-\(number)"))\(field)\
+            \(Frame.hidden("address", mailbox.email))\(Frame.hidden("key", isRunning ? form["key"] : "\(data.key)-\(number)"))\(field)\
             <button>\(isRunning ? t("Testing …") : t("Send me a test email"))</button></form>\
             \(steps.isEmpty ? nil : "<ol>\(steps)</ol>" as HTML?)\(failure)
             """
@@ -92,7 +92,7 @@ struct MailboxesPage {
         }
         let form: HTML = """
             <form method="post" action="\(data.url("/mailboxes/import"))" class="line">\
-            \(Frame.hidden("address", mailbox.address))\(buttons)</form>
+            \(Frame.hidden("address", mailbox.email))\(buttons)</form>
             """
         guard mailbox.imports.isEmpty else {
             return
@@ -110,19 +110,19 @@ struct MailboxesPage {
         }
         guard !refused.isEmpty else { return nil }
         let table = Table(
-            label: t("Refused emails"),
+            label: t("Rejected emails"),
             columns: [t("Received"), t("Sender"), t("Reason")].map { Table.Column(title: $0) },
             rows: refused.map {
                 [
-                    Frame.time($0.atMs), SettingsPage.name($0.from),
+                    Frame.time($0.createdAtMs), SettingsPage.name($0.from),
                     #"<span lang="en" translate="no">\#($0.reason)</span>"#,
                 ]
             }
         )
         let advice = t(
-            "These became no case. To try one again, move it from the folder “Refused” to the inbox."
+            "These became no case. To try one again, move it from the folder “Rejected” to the inbox."
         )
         return
-            #"<section><h2>\#(t("Refused emails"))</h2><p class="soft">\#(advice)</p>\#(table)</section>"#
+            #"<section><h2>\#(t("Rejected emails"))</h2><p class="soft">\#(advice)</p>\#(table)</section>"#
     }
 }

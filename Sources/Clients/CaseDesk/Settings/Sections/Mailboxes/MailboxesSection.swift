@@ -24,7 +24,7 @@ struct MailboxPages: SectionPages {
     let settings: SettingTexts
     let queues: [Queue]
     let connected: [Mailbox]
-    let providers: [MailProvider]
+    let providers: [EmailProvider]
 
     static func load(_ calls: SettingsCalls) async throws -> Self {
         try await Self(
@@ -48,7 +48,7 @@ struct MailboxPages: SectionPages {
             try await load(calls).sendTestEmail(typed, calls)
         }
         routes.post(at: "/mailboxes/import") { calls, form in
-            try await calls.client.mailboxes.importMail(
+            try await calls.client.mailboxes.importEmails(
                 form["imports"],
                 from: form["address"],
                 options: calls.options
@@ -58,7 +58,7 @@ struct MailboxPages: SectionPages {
         routes.post(at: "/mailboxes/remove") { calls, form in
             let (pages, t, address) = (try await load(calls), calls.t, form["address"].lowercased())
             let mailbox = try DeskRoutes.found(
-                pages.connected.first { $0.address == address }
+                pages.connected.first { $0.email == address }
             )
             try await calls.client.mailboxes.remove(address, options: calls.options)
             // The password is deleted, so the opposite step is the form that asks for it.
@@ -86,7 +86,7 @@ struct MailboxPages: SectionPages {
         if let id = query.given("connect") {
             return Response(MailboxForm(self, .init(id: id, among: providers)).html)
         }
-        if let mailbox = connected.first(where: { $0.address == query["change"] }) {
+        if let mailbox = connected.first(where: { $0.email == query["change"] }) {
             return Response(MailboxForm(self, for: mailbox, among: providers).html)
         }
         var page = try await listPage(calls)
@@ -166,25 +166,25 @@ struct MailboxPages: SectionPages {
 
     private func listPage(_ calls: SettingsCalls) async throws -> MailboxesPage {
         // The list needs every shard. Mailboxes must stay manageable while one is down.
-        var refused: [RefusedMail]?
+        var refused: [RejectedEmail]?
         _ = try await DeskRoutes.failure {
-            refused = try await calls.client.intake.refusedMails(
+            refused = try await calls.client.intake.listRejected(
                 pageSize: Self.refusedShownMax,
                 options: calls.options
-            ).mails
+            ).emails
         }
         return MailboxesPage(data: self, refused: refused)
     }
 
     // MARK: Audit log
 
-    static var audit: [AuditWords] {
-        let mailbox = AuditWords(
+    static var audit: [AuditDescriptions] {
+        let mailbox = AuditDescriptions(
             subject: "mailbox",
             sentence: { sentence($0) },
             details: { labels($0.t) }
         )
-        let provider = AuditWords(
+        let provider = AuditDescriptions(
             subject: "provider",
             sentence: { $0.t.markup("\($0.who) set up the email provider \($0.what).") },
             details: { labels($0.t) }
@@ -192,8 +192,8 @@ struct MailboxPages: SectionPages {
         return [mailbox, provider]
     }
 
-    private static func labels(_ t: Language) -> AuditWords.Details {
-        AuditWords.Details(labels: [
+    private static func labels(_ t: Language) -> AuditDescriptions.Details {
+        AuditDescriptions.Details(labels: [
             AuditLabel("imap", t("IMAP server")), AuditLabel("smtp", t("SMTP server")),
             AuditLabel("user", t("User name")), AuditLabel("smtp_user", t("User name for sending")),
             AuditLabel("client_id", t("Client ID")), AuditLabel("scopes", t("Scopes")),

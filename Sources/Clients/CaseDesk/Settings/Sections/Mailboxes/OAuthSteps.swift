@@ -12,7 +12,7 @@ struct OAuthSteps {
 
     let t: Language
     /// Has no name if the cluster does not know the provider yet.
-    let provider: MailProvider
+    let provider: EmailProvider
     let redirect: String
 
     /// `client` has the fields for the application's id and secret, and `mailbox` those of the last step.

@@ -22,8 +22,8 @@ extension PeoplePages {
         addStep(routes, "revoke") { calls, person, form in
             let id = form.given("id")
             for token in try await calls.tokens()
-            where token.principal == person.name && (id == nil || token.tokenID == id) {
-                try await calls.directory.revokeToken(token.tokenID, options: calls.options)
+            where token.user == person.name && (id == nil || token.id == id) {
+                try await calls.directory.revokeToken(token.id, options: calls.options)
             }
             return SettingsPage.success(calls.t("Revoked"))
         }
@@ -31,7 +31,7 @@ extension PeoplePages {
             try await revokeTokenOnDisk(form["id"], calls)
         }
         routes.post(at: "/people/clock") { calls, form in
-            try await calls.client.cluster.judgeClock(
+            try await calls.client.cluster.confirmClock(
                 isRight: form["answer"] == "right",
                 aheadMs: Int64(form["ahead"]) ?? 0,
                 options: calls.options
@@ -44,7 +44,7 @@ extension PeoplePages {
     private static func addStep(
         _ routes: SectionRoutes,
         _ name: String,
-        _ step: @escaping @Sendable (SettingsCalls, Principal, FormValues) async throws -> HTML
+        _ step: @escaping @Sendable (SettingsCalls, User, FormValues) async throws -> HTML
     ) {
         routes.post(at: "/people/\(name)") { calls, form in
             let staff = try await calls.staff()
@@ -60,7 +60,7 @@ extension PeoplePages {
             }
             var programs = calls
             programs.request.section = .integrations
-            let page = try await ProgramPages.load(programs).page(of: account)
+            let page = try await IntegrationPages.load(programs).page(of: account)
             return Response(page.html(notice: notice), after: error)
         }
     }
@@ -73,7 +73,7 @@ extension PeoplePages {
     ) async throws -> Response {
         let (me, t) = (calls.session.me.name, calls.t)
         let hasOwn = try await calls.tokens().contains {
-            $0.principal == me && $0.kind == .access && $0.expiresAt == nil
+            $0.user == me && $0.kind == .access && $0.expiresAt == nil
         }
         let own: HTML? = hasOwn ? nil : try await calls.newToken(for: me)
         let error = try await DeskRoutes.failure {
@@ -87,7 +87,7 @@ extension PeoplePages {
 
 extension SettingsCalls {
     func invite(
-        _ person: Principal,
+        _ person: User,
         key: String,
         withoutEmail: Bool = false
     ) async throws -> (notice: HTML, isEmailed: Bool) {

@@ -6,15 +6,15 @@ import Translations
 import WebPages
 
 /// The pages of a person or a program: its form, and its sign-in links, sessions and tokens.
-protocol AccountPages: EntryPages where Entry == Principal {
+protocol AccountPages: EntryPages where Entry == User {
     var queues: [Queue] { get }
     /// People and programs.
-    var staff: [Principal] { get }
+    var staff: [User] { get }
     var tokens: [Token] { get }
 }
 
 extension AccountPages {
-    func page(of account: Principal) -> EditPage<Principal> {
+    func page(of account: User) -> EditPage<User> {
         entryPage(
             account,
             title: account.title,
@@ -24,7 +24,7 @@ extension AccountPages {
     }
 
     /// Gives a new person an invitation, or a new program a token.
-    static func added(_ account: Principal, _ calls: SettingsCalls) async throws -> Response {
+    static func added(_ account: User, _ calls: SettingsCalls) async throws -> Response {
         var (notice, isEmailed) = (HTML.nothing, false)
         let error = try await DeskRoutes.failure {
             guard !account.isProgram else {
@@ -42,11 +42,11 @@ extension AccountPages {
         return Response(try await load(calls).overview(notice: notice))
     }
 
-    var principalName: Property<Principal> {
+    var userName: Property<User> {
         .displayName(t, read: { $0.title }, write: { $0.displayName = $1 })
     }
 
-    func role(_ options: [Field.Option], hint: String) -> Property<Principal> {
+    func role(_ options: [Field.Option], hint: String) -> Property<User> {
         Property(
             name: "role",
             label: t("Role"),
@@ -57,34 +57,34 @@ extension AccountPages {
         )
     }
 
-    var workload: [Property<Principal>] {
-        let usual = SystemLimits.caseMaximumDefault
+    var workload: [Property<User>] {
+        let usual = SystemLimits.caseLimitDefault
         let known = queues.flatMap(\.skills) + staff.flatMap(\.skills)
         return [
             Property(
                 name: "maximum",
                 label: t("Most cases at a time"),
-                control: NumberControl(1...Int(SystemLimits.caseMaximumMax), empty: "0"),
+                control: NumberControl(1...Int(SystemLimits.caseLimitMax), empty: "0"),
                 hint: t("Automatic assignment stops there. Leave it empty for \(usual)."),
-                read: { "\($0.maximum)" },
-                write: { $0.maximum = UInt32($1) ?? 0 }
+                read: { "\($0.caseLimit)" },
+                write: { $0.caseLimit = UInt32($1) ?? 0 }
             ),
             skills(t("Skills"), \.skills, known: known, hint: t("Queues can require them.")),
         ]
     }
 
-    private func access(of principal: Principal) -> HTML {
-        let fields: KeyValuePairs = ["key": key, "name": principal.name]
+    private func access(of user: User) -> HTML {
+        let fields: KeyValuePairs = ["key": key, "name": user.name]
         func button(_ label: String, _ step: String) -> HTML {
             SettingsPage.button(label, action: url("/people/\(step)"), fields)
         }
-        let held = tokens.filter { $0.principal == principal.name }
+        let held = tokens.filter { $0.user == user.name }
             .sorted { $0.createdAtMs > $1.createdAtMs }
         let rows = held.map { token -> [HTML] in
             let revoke = SettingsPage.button(
                 t("Revoke"),
                 action: url("/people/revoke"),
-                ["name": principal.name, "id": token.tokenID],
+                ["name": user.name, "id": token.id],
                 look: "bare"
             )
             return [
@@ -103,24 +103,24 @@ extension AccountPages {
             rows: rows,
             empty: t("There are no sessions or tokens.")
         )
-        var buttons = principal.isProgram ? [] : [button(t("Create sign-in link"), "link")]
-        if !principal.email.isEmpty {
+        var buttons = user.isProgram ? [] : [button(t("Create sign-in link"), "link")]
+        if !user.email.isEmpty {
             buttons.insert(button(t("Resend invitation"), "invite"), at: 0)
         }
-        if held.count > 1, principal.name != session.me.name {
+        if held.count > 1, user.name != session.me.name {
             buttons.append(button(t("Revoke all"), "revoke"))
         }
         return """
             <section class="apart"><h2>\(t("Sessions and tokens"))</h2><div class="buttons">\(buttons)</div>\
-            \(table)\(tokenForm(principal))</section>
+            \(table)\(tokenForm(user))</section>
             """
     }
 
-    private func tokenForm(_ principal: Principal) -> HTML {
-        let form = Form(t, FormValues(["lifetime": principal.isProgram ? "" : "30d"]))
+    private func tokenForm(_ user: User) -> HTML {
+        let form = Form(t, FormValues(["lifetime": user.isProgram ? "" : "30d"]))
         return """
             <details class="fold"><summary>\(Icon.down.html())\(t("New token for the API"))</summary>\
-            <form class="line" method="post" action="\(url("/people/token"))">\(Frame.hidden("name", principal.name))\
+            <form class="line" method="post" action="\(url("/people/token"))">\(Frame.hidden("name", user.name))\
             \(form.field("lifetime", t("Expires"), .select(TokenPages.lifetimes(t))))<button>\(t("Create token"))</button></form></details>
             """
     }
@@ -135,7 +135,7 @@ extension AccountPages {
     }
 }
 
-extension Principal {
+extension User {
     /// True for integrations, AI agents and channels, which have tokens but no browser.
     var isProgram: Bool { role == .integration || role == .aiAgent || role == .intake }
 
@@ -143,18 +143,18 @@ extension Principal {
     mutating func dropValuesOfOtherRoles() {
         if role?.hasTeams != true { admin = false }
         if role?.hasTeams != true, role != .integration { teams = [] }
-        if role?.mayOwn != true { (skills, maximum, phones) = ([], 0, []) }
+        if role?.mayOwn != true { (skills, caseLimit, phones) = ([], 0, []) }
         if role != .agent, role != .supervisor { emailNotifications = false }
         if role != .aiAgent { queues = [] }
     }
 }
 
-extension Principal: SettingsEntry {
+extension User: SettingsEntry {
     func identifier(avoiding taken: Set<String>) -> String {
         let taken = taken.union(["me", "system"])
         guard !email.isEmpty else {
             return SettingsCalls.identifier(displayName, or: "agent", taken)
         }
-        return Principal.suggestedName(forEmail: email, displayName: displayName, taken: taken)
+        return User.suggestedName(forEmail: email, displayName: displayName, taken: taken)
     }
 }

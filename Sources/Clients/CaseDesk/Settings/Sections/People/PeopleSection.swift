@@ -19,7 +19,7 @@ struct PeoplePages: AccountPages {
     let settings: SettingTexts
     let queues: [Queue]
     let teams: [Team]
-    let staff: [Principal]
+    let staff: [User]
     let tokens: [Token]
 
     static func load(_ calls: SettingsCalls) async throws -> Self {
@@ -38,10 +38,10 @@ struct PeoplePages: AccountPages {
         addAccess(routes)
     }
 
-    var entries: [Principal] { staff.filter { !$0.isProgram } }
+    var entries: [User] { staff.filter { !$0.isProgram } }
     var addLabel: String { t("Invite teammate") }
     var list: HTML { "\(peopleTable(entries, teams, tokens))\(tokensOnDisk)" }
-    var newPage: EditPage<Principal> { newPage(title: addLabel, submit: t("Send invitation")) }
+    var newPage: EditPage<User> { newPage(title: addLabel, submit: t("Send invitation")) }
 
     /// Says how far a person has come, by the kinds of their valid tokens.
     static func signInState(_ held: [TokenKind?], _ t: Language) -> HTML {
@@ -54,18 +54,18 @@ struct PeoplePages: AccountPages {
     ///
     /// The cluster keeps one lasting token of the role admin, so only another such admin can revoke one.
     private var tokensOnDisk: HTML {
-        let found = tokens.filter { $0.kind == .node && $0.principal != session.me.name }
+        let found = tokens.filter { $0.kind == .node && $0.user != session.me.name }
         let rows = found.map { token -> HTML in
-            let owner = staff.first { $0.name == token.principal }?.title ?? token.principal
+            let assignee = staff.first { $0.name == token.user }?.title ?? token.user
             let revoke: HTML? =
                 session.me.role == .admin
                 ? SettingsPage.button(
                     t("Revoke token"),
                     action: url("/people/end-token"),
-                    ["id": token.tokenID]
+                    ["id": token.id]
                 ) : nil
             let words = t.markup(
-                "The account \(SettingsPage.name(owner)) is your emergency way in when email is down. Its token is in a file on the server, and anybody who can read that file can sign in."
+                "The account \(SettingsPage.name(assignee)) is your emergency way in when email is down. Its token is in a file on the server, and anybody who can read that file can sign in."
             )
             return #"<div class="row"><p class="soft">\#(words)</p>\#(revoke)</div>"#
         }
@@ -74,8 +74,8 @@ struct PeoplePages: AccountPages {
 
     // MARK: Form
 
-    func editor(of person: Principal?) -> Editor<Principal> {
-        let new = Principal.with {
+    func editor(of person: User?) -> Editor<User> {
+        let new = User.with {
             ($0.role, $0.teams) = (.agent, [queues.defaultQueue(in: settings)?.team ?? ""])
         }
         // Admins must not lock themselves out, which a new role or the loss of the permission does.
@@ -100,7 +100,7 @@ struct PeoplePages: AccountPages {
             subject: person ?? new,
             isNew: person == nil,
             groups: [
-                .init(properties: [principalName, email] + access + work)
+                .init(properties: [userName, email] + access + work)
             ],
             finish: { changed, form in
                 changed.dropValuesOfOtherRoles()
@@ -114,7 +114,7 @@ struct PeoplePages: AccountPages {
         )
     }
 
-    private var email: Property<Principal> {
+    private var email: Property<User> {
         Property(
             "email",
             t("Email address"),
@@ -129,7 +129,7 @@ struct PeoplePages: AccountPages {
         )
     }
 
-    private var notifications: Property<Principal> {
+    private var notifications: Property<User> {
         let hint = t("While they are offline: assigned cases, customers' replies and mentions.")
         return Property(
             "email_notifications",
@@ -139,7 +139,7 @@ struct PeoplePages: AccountPages {
         )
     }
 
-    private var phones: Property<Principal> {
+    private var phones: Property<User> {
         Property(
             "phones",
             t("Phone numbers"),
@@ -155,11 +155,11 @@ struct PeoplePages: AccountPages {
         )
     }
 
-    private var teamChoice: Property<Principal> {
+    private var teamChoice: Property<User> {
         Property("teams", t("Teams"), Choices(options: teams.fieldOptions), \.teams)
     }
 
-    private var permission: Property<Principal> {
+    private var permission: Property<User> {
         let hint = t("Admins can change all settings and invite teammates.")
         return Property("admin", t("Admin permission"), \.admin, hint: hint)
     }
@@ -167,7 +167,7 @@ struct PeoplePages: AccountPages {
     // MARK: Audit log
 
     /// A new person's permissions matter, so the log lists them.
-    static var audit: [AuditWords] {
+    static var audit: [AuditDescriptions] {
         var words = entryAudit
         words.showsValues = { _ in true }
         return [words]
@@ -175,7 +175,7 @@ struct PeoplePages: AccountPages {
 
     var auditLabels: [AuditLabel] {
         let roles = Choice(options: Role.allCases.map { ($0.label, t.word(for: $0)) })
-        let agent = Principal.with { $0.role = .agent }
+        let agent = User.with { $0.role = .agent }
         return [AuditLabel("role", t("Role"), roles)] + editor(of: agent).auditLabels
     }
 
@@ -207,9 +207,9 @@ extension SettingsContent {
     /// The most people on one page. The other lists have limits in the directory.
     private static var peopleMax: Int { 200 }
 
-    func peopleTable(_ people: [Principal], _ teams: [Team], _ tokens: [Token]) -> HTML {
+    func peopleTable(_ people: [User], _ teams: [Team], _ tokens: [Token]) -> HTML {
         let skipped = Int(UInt16(query["skip"]) ?? 0)
-        let kinds = Dictionary(grouping: tokens, by: \.principal).mapValues { $0.map(\.kind) }
+        let kinds = Dictionary(grouping: tokens, by: \.user).mapValues { $0.map(\.kind) }
         let rows = people.dropFirst(skipped).prefix(Self.peopleMax).map { person -> [HTML] in
             let state = PeoplePages.signInState(kinds[person.name] ?? [], t)
             let admin: HTML? = person.admin ? #" <span class="tag">\#(t("Admin"))</span>"# : nil

@@ -9,17 +9,17 @@ extension SettingsSection {
         in: .apps,
         title: Phrase("Integrations"),
         summary: Phrase("These programs use the API with a token."),
-        ProgramPages.self
+        IntegrationPages.self
     )
 }
 
 /// The integrations, AI agents and channels, which have tokens but no browser.
-struct ProgramPages: AccountPages {
+struct IntegrationPages: AccountPages {
     let request: SettingsRequest
     let settings: SettingTexts
     let teams: [Team]
     let queues: [Queue]
-    let staff: [Principal]
+    let staff: [User]
     let tokens: [Token]
 
     static func load(_ calls: SettingsCalls) async throws -> Self {
@@ -33,10 +33,10 @@ struct ProgramPages: AccountPages {
         )
     }
 
-    var entries: [Principal] { staff.filter(\.isProgram) }
+    var entries: [User] { staff.filter(\.isProgram) }
     var addLabel: String { t("Add integration") }
     var auditLabels: [AuditLabel] {
-        editor(of: Principal.with { $0.role = .aiAgent }).auditLabels + [AuditLabel(reachedTeams)]
+        editor(of: User.with { $0.role = .aiAgent }).auditLabels + [AuditLabel(reachedTeams)]
     }
 
     /// The sentences about people fit programs too.
@@ -55,7 +55,7 @@ struct ProgramPages: AccountPages {
         ).html
     }
 
-    private func reach(of program: Principal) -> HTML {
+    private func reach(of program: User) -> HTML {
         guard program.role == .integration else {
             return names(program.queues, queues.fieldOptions)
         }
@@ -63,7 +63,7 @@ struct ProgramPages: AccountPages {
             ? "\(t("All teams"))" : names(program.teams, teams.fieldOptions)
     }
 
-    private var reachedTeams: Property<Principal> {
+    private var reachedTeams: Property<User> {
         Property(
             "teams",
             t("Teams"),
@@ -73,8 +73,8 @@ struct ProgramPages: AccountPages {
         )
     }
 
-    func editor(of program: Principal?) -> Editor<Principal> {
-        let new = Principal.with {
+    func editor(of program: User?) -> Editor<User> {
+        let new = User.with {
             ($0.role, $0.queues) = (.integration, [settings["default-queue"] ?? ""])
         }
         let kind = role(
@@ -83,13 +83,13 @@ struct ProgramPages: AccountPages {
                 "An integration keeps another system in step. An AI agent works on cases. A channel only brings in emails, chats or calls."
             )
         )
-        let served = Property<Principal>(
+        let served = Property<User>(
             "queues",
             t("Queues"),
             Choices(options: queues.fieldOptions),
             \.queues
         )
-        let own: [Property<Principal>] =
+        let own: [Property<User>] =
             switch program?.role {
             case nil: [kind, reachedTeams, served]
             case .integration?: [reachedTeams]
@@ -99,7 +99,7 @@ struct ProgramPages: AccountPages {
         return Editor(
             subject: program ?? new,
             isNew: program == nil,
-            groups: [.init(properties: [principalName] + own)],
+            groups: [.init(properties: [userName] + own)],
             finish: { changed, form in
                 changed.dropValuesOfOtherRoles()
                 form.rejectDuplicate(changed.title, was: program?.title, among: staff.map(\.title))

@@ -21,7 +21,7 @@ struct QueuePages: EntryPages {
     let settings: SettingTexts
     let queues: [Queue]
     let teams: [Team]
-    let staff: [Principal]
+    let staff: [User]
 
     static func load(_ calls: SettingsCalls) async throws -> Self {
         try await Self(
@@ -114,7 +114,7 @@ struct QueuePages: EntryPages {
                 ],
             finish: { changed, form in
                 form.rejectDuplicate(changed.title, was: queue?.title, among: queues.map(\.title))
-                if changed.aiFirst, !changed.aiSendsUnseen, queue?.aiFirst != true {
+                if changed.aiFirst, !changed.aiAutoReply, queue?.aiFirst != true {
                     form.reject("ai-first", t("This needs AI agents that reply without review."))
                 }
             }
@@ -193,17 +193,20 @@ struct QueuePages: EntryPages {
                 hint: t("Only agents who have all of them are assigned cases automatically.")
             ),
             Property(
-                "offer-time",
+                "accept-timeout",
                 t("Time to accept a call or chat"),
-                DurationControl(units: [.minutes, .seconds], range: SystemLimits.offerTimeBounds),
-                \.offerTime,
+                DurationControl(
+                    units: [.minutes, .seconds],
+                    range: SystemLimits.acceptTimeoutBounds
+                ),
+                \.acceptTimeout,
                 hint: t("Then it is offered to the next agent.")
             ),
             Property(
-                "absent-time",
-                t("Unassign an offline owner's case after"),
+                "unassign-after",
+                t("Unassign an offline assignee's case after"),
                 DurationControl(units: [.hours, .minutes], range: SystemLimits.slaTargetBounds),
-                \.absentTime,
+                \.unassignAfter,
                 hint: t("This applies while the customer waits. Only business hours count.")
             ),
         ]
@@ -223,9 +226,9 @@ struct QueuePages: EntryPages {
     private var aiAgents: [Property<Queue>] {
         [
             Property(
-                "ai-sends-unseen",
+                "ai-auto-reply",
                 t("Let AI agents reply without review"),
-                \.aiSendsUnseen,
+                \.aiAutoReply,
                 hint: t(
                     "Customers then get whatever a model invents or is talked into. Otherwise AI agents write drafts."
                 )

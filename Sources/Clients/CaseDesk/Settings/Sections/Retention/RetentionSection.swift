@@ -71,7 +71,7 @@ struct RetentionPages: SettingsFormPages {
 /// The time of the nightly run. A period, which tests set, stays until a time is entered.
 struct TimeOfDay: Control {
     func inputs(for stored: String, named name: String) -> [String: String] {
-        guard case .daily = NightSchedule(stored) else { return [:] }
+        guard case .daily = ArchiveSchedule(stored) else { return [:] }
         return [name: stored]
     }
 

@@ -21,7 +21,7 @@ struct SLAPages: RulePages {
     let request: SettingsRequest
     let settings: SettingTexts
     let queues: [Queue]
-    let staff: [Principal]
+    let staff: [User]
 
     static func load(_ calls: SettingsCalls) async throws -> Self {
         try await Self(
@@ -34,18 +34,18 @@ struct SLAPages: RulePages {
 
     var groups: [CompanyRuleGroup] {
         let targets = CompanyRule(
-            rule: .sla,
+            rule: .slaTargets,
             label: t("SLA targets"),
-            control: Worded(SLAGrid(), "none"),
+            control: EmptyAsKeyword(SLAGrid(), "none"),
             hint: t(
                 "An empty field means no target. A priority's own target replaces the one for all."
             )
         )
         let alert = CompanyRule(
-            rule: .slaAlert,
+            rule: .alertWhenOverdue,
             label: t("Alert supervisors when a case is overdue"),
             control: Toggle(on: "on", off: "off"),
-            hint: t("The owner keeps the case. Urgent cases always alert supervisors.")
+            hint: t("The assignee keeps the case. Urgent cases always alert supervisors.")
         )
         return [
             CompanyRuleGroup(rules: [targets]),
@@ -59,7 +59,7 @@ struct SLAPages: RulePages {
             "helpers",
             t("Supervisors to alert"),
             Choices(options: supervisors),
-            \.helpers,
+            \.supervisors,
             hint: t("If none is chosen, all supervisors of the queue's team are alerted.")
         )
         return supervisors.isEmpty ? [] : [helpers]

@@ -17,7 +17,7 @@ struct TeamPages: EntryPages {
     let request: SettingsRequest
     let teams: [Team]
     let queues: [Queue]
-    let staff: [Principal]
+    let staff: [User]
     let tokens: [Token]
 
     static func load(_ calls: SettingsCalls) async throws -> Self {

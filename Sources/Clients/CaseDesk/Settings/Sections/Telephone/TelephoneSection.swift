@@ -23,7 +23,7 @@ struct TelephonePages: SectionPages {
     let request: SettingsRequest
     let settings: SettingTexts
     let queues: [Queue]
-    let staff: [Principal]
+    let staff: [User]
     let tokens: [Token]
     let lines: [CallLog.Line]
     let wrongTokenAt: Date?
@@ -44,7 +44,7 @@ struct TelephonePages: SectionPages {
     }
 
     /// The audit log has the section's changes as those of a channel and its tokens.
-    static var audit: [AuditWords] { [] }
+    static var audit: [AuditDescriptions] { [] }
 
     static func add(_ routes: SectionRoutes) {
         routes.get { calls, _ in Response(try await load(calls).html) }
@@ -62,13 +62,13 @@ struct TelephonePages: SectionPages {
     /// Issues a token to the phone system's channel, which is added first if there is none.
     private static func newToken(_ calls: SettingsCalls) async throws -> String {
         let staff = try await calls.staff()
-        var owner = staff.first { $0.role == .intake && $0.name.hasPrefix(channel) }
-        if owner == nil {
+        var assignee = staff.first { $0.role == .intake && $0.name.hasPrefix(channel) }
+        if assignee == nil {
             // The identifier follows from the English name, so that it is found in any language.
-            let new = Principal.with { ($0.displayName, $0.role) = ("Phone system", .intake) }
-            owner = try await calls.add(new, among: staff)
+            let new = User.with { ($0.displayName, $0.role) = ("Phone system", .intake) }
+            assignee = try await calls.add(new, among: staff)
         }
-        let name = try DeskRoutes.found(owner).name
+        let name = try DeskRoutes.found(assignee).name
         return try await calls.directory.issueToken(for: name, options: calls.options).secret
     }
 
@@ -77,25 +77,25 @@ struct TelephonePages: SectionPages {
     }
 
     private func webhookURL(_ token: String) -> String {
-        let address = settings["desk-address"] ?? ""
+        let address = settings["public-url"] ?? ""
         let base = address.isEmpty ? request.origin : address
         return "\(base.hasSuffix("/") ? String(base.dropLast()) : base)/calls/\(token)"
     }
 
     private var webhook: HTML {
-        let owners = staff.filter { $0.role == .intake }
-        let owner = owners.first { owner in
-            owner.name.hasPrefix(Self.channel)
-                && tokens.contains { $0.principal == owner.name }
+        let assignees = staff.filter { $0.role == .intake }
+        let assignee = assignees.first { assignee in
+            assignee.name.hasPrefix(Self.channel)
+                && tokens.contains { $0.user == assignee.name }
         }
-        let manage = owner.map {
+        let manage = assignee.map {
             #"<a class="button" href="\#(url(of: .integrations, named: $0.name))">\#(t("Revoke a URL"))</a>"#
                 as HTML
         }
         let create = SettingsPage.button(
-            owner == nil ? t("Create webhook URL") : t("Create another URL"),
+            assignee == nil ? t("Create webhook URL") : t("Create another URL"),
             action: url(),
-            look: owner == nil ? "primary" : ""
+            look: assignee == nil ? "primary" : ""
         )
         let shown: HTML =
             secret.map { secret in

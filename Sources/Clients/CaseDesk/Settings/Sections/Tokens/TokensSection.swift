@@ -20,7 +20,7 @@ struct TokenPages: SectionPages {
     private static let rowsMax = 200
 
     let request: SettingsRequest
-    let staff: [Principal]
+    let staff: [User]
     let tokens: [Token]
 
     static func load(_ calls: SettingsCalls) async throws -> Self {
@@ -104,8 +104,8 @@ struct TokenPages: SectionPages {
     }
 
     private var table: Table {
-        let owners = Dictionary(staff.map { ($0.name, $0.title) }) { $1 }
-        let listed = tokens.filter { $0.kind == .access && owners[$0.principal] != nil }.sorted {
+        let assignees = Dictionary(staff.map { ($0.name, $0.title) }) { $1 }
+        let listed = tokens.filter { $0.kind == .access && assignees[$0.user] != nil }.sorted {
             $0.createdAtMs > $1.createdAtMs
         }
         return Table(
@@ -116,8 +116,8 @@ struct TokenPages: SectionPages {
                 + [.init(title: t("Revoke"), isNumber: true, isTitleHidden: true)],
             rows: listed.prefix(Self.rowsMax).map { token in
                 [
-                    SettingsPage.name(token.name.isEmpty ? token.tokenID : token.name),
-                    SettingsPage.name(owners[token.principal] ?? ""),
+                    SettingsPage.name(token.name.isEmpty ? token.id : token.name),
+                    SettingsPage.name(assignees[token.user] ?? ""),
                     Frame.time(token.createdAtMs),
                     token.expiresAtMs == 0
                         ? "\(t("Never"))" : Frame.time(token.expiresAtMs, .short),
@@ -127,7 +127,7 @@ struct TokenPages: SectionPages {
                         SettingsPage.button(
                             t("Revoke token"),
                             action: url("\(section.path)/revoke"),
-                            ["id": token.tokenID],
+                            ["id": token.id],
                             look: "danger"
                         )
                     ),
@@ -183,7 +183,7 @@ extension TokenPages {
         var secret = ""
         let error = try await DeskRoutes.failure {
             if form["account"].isEmpty {
-                let new = Principal.with { ($0.displayName, $0.role) = (name, .integration) }
+                let new = User.with { ($0.displayName, $0.role) = (name, .integration) }
                 let added = try await calls.add(new, among: staff)
                 form.values["account"] = added.name
             }
@@ -196,17 +196,21 @@ extension TokenPages {
         }
         let after = try await Self.load(calls)
         if let error {
-            form.reject(error, fields: ["principal": "account"])
+            form.reject(error, fields: ["user": "account"])
             return Response(after.html(form), after: error)
         }
         let notice: HTML = "\(Self.notice(ofSecret: secret, t))\(firstCall(with: secret))"
         return Response(after.html(Form(t), notice: notice))
     }
 
-    static var audit: [AuditWords] {
+    static var audit: [AuditDescriptions] {
         [
-            AuditWords(subject: "token", sentence: { sentence($0) }, showsValues: { _ in false }),
-            AuditWords(
+            AuditDescriptions(
+                subject: "token",
+                sentence: { sentence($0) },
+                showsValues: { _ in false }
+            ),
+            AuditDescriptions(
                 subject: "token-key",
                 sentence: { $0.t.markup("\($0.who) rotated the token key.") }
             ),
@@ -218,13 +222,13 @@ extension TokenPages {
         guard let token = said.change.token else {
             return t.markup("\(who) created or revoked a customer's token.")
         }
-        let owner = said.person(token.principal)
+        let assignee = said.person(token.user)
         return switch (token.kind, said.change.added) {
-        case (.signIn, true): t.markup("\(who) created a sign-in link for \(owner).")
-        case (.signIn, false): t.markup("\(who) revoked a sign-in link of \(owner).")
-        case (.session, _): t.markup("\(who) ended a session of \(owner).")
-        case (_, true): t.markup("\(who) created a token for \(owner).")
-        case (_, false): t.markup("\(who) revoked a token of \(owner).")
+        case (.signIn, true): t.markup("\(who) created a sign-in link for \(assignee).")
+        case (.signIn, false): t.markup("\(who) revoked a sign-in link of \(assignee).")
+        case (.session, _): t.markup("\(who) ended a session of \(assignee).")
+        case (_, true): t.markup("\(who) created a token for \(assignee).")
+        case (_, false): t.markup("\(who) revoked a token of \(assignee).")
         }
     }
 }

@@ -235,7 +235,7 @@ extension TriggerPages {
                 // A new tab keeps the unsaved form.
                 [
                     """
-                    <a class="link" href="/desk/all/\(match.caseID.description)" target="_blank" translate="no">\(match.title)</a>\
+                    <a class="link" href="/desk/all/\(match.id.description)" target="_blank" translate="no">\(match.title)</a>\
                     <small translate="no">\(match.from)</small>
                     """,
                     Frame.time(match.createdAtMs),

@@ -22,7 +22,7 @@ struct WebFormPages: WidgetPages {
     }
 
     /// The chat has the words for a widget.
-    static var audit: [AuditWords] { [] }
+    static var audit: [AuditDescriptions] { [] }
 
     func page(of widget: Widget) -> EditPage<Widget> {
         widgetPage(

@@ -72,7 +72,7 @@ struct WebhookPage {
             count > 0
                 ? t("\(count) change is waiting.", "\(count) changes are waiting.", count: count)
                 : nil,
-            data.settings["desk-address"] == ""
+            data.settings["public-url"] == ""
                 ? t(
                     "Events have no link to their case until you enter the public address under General."
                 ) : nil,
@@ -84,9 +84,9 @@ struct WebhookPage {
     private var failing: HTML {
         let events = data.deliveries.failing
         guard !events.isEmpty else {
-            return webhook.problem.isEmpty
+            return webhook.error.isEmpty
                 ? .nothing
-                : SettingsPage.failure(t("No events are sent."), because: webhook.problem)
+                : SettingsPage.failure(t("No events are sent."), because: webhook.error)
         }
         let table = Table(
             label: t("Failing events"),
@@ -149,13 +149,13 @@ struct WebhookPage {
             separator: " · "
         )
         let (look, result, words) =
-            delivery.problem.isEmpty
+            delivery.error.isEmpty
             ? ("fine", t("Delivered"), "HTTP \(delivery.status)")
-            : ("late", t("Attempt \(delivery.attempt) failed"), delivery.problem)
+            : ("late", t("Attempt \(delivery.attempt) failed"), delivery.error)
         return [
             #"\#(title)<small translate="no">\#(ids)</small>"#,
             #"<span class="\#(look)">\#(result)</span><small lang="en" translate="no">\#(words)</small>"#,
-            Frame.time(delivery.at),
+            Frame.time(delivery.createdAt),
         ]
     }
 }

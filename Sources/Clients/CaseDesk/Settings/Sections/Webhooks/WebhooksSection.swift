@@ -21,7 +21,7 @@ extension SettingsSection {
 struct WebhookPages: EntryPages {
     var request: SettingsRequest
     let settings: SettingTexts
-    let staff: [Principal]
+    let staff: [User]
     let webhooks: [Webhook]
     /// The deliveries of the webhook that the URL names.
     var deliveries = WebhookDeliveries()
@@ -60,7 +60,7 @@ struct WebhookPages: EntryPages {
 
     private func status(of webhook: Webhook) -> (look: String, words: String) {
         if webhook.paused { return ("soft", t("Paused")) }
-        if !webhook.problem.isEmpty { return ("late", t("Failing")) }
+        if !webhook.error.isEmpty { return ("late", t("Failing")) }
         return webhook.setAsideCount > 0 ? ("late", t("Events set aside")) : ("fine", t("On"))
     }
 
@@ -125,10 +125,10 @@ struct WebhookPages: EntryPages {
                 hint: t("Choose none to get all.")
             ),
             Property(
-                "principal",
+                "user",
                 t("Account"),
                 Choice(options: [("", t("None: all cases, and everybody's changes"))] + accounts),
-                \.principal,
+                \.user,
                 hint: t(
                     "Only the cases and customers that it may see are sent, and not its own changes. Choose the account of the receiver's API token, if it has one."
                 )
@@ -209,11 +209,11 @@ struct WebhookPages: EntryPages {
                 page.webhook.name,
                 options: calls.options
             )
-            return delivery.problem.isEmpty
+            return delivery.error.isEmpty
                 ? SettingsPage.success(t("The test arrived at the saved URL."))
                 : SettingsPage.failure(
                     t("The test of the saved URL failed."),
-                    because: delivery.problem
+                    because: delivery.error
                 )
         }
         addStep(routes, "/secret") { page, calls, form in
@@ -236,9 +236,9 @@ struct WebhookPages: EntryPages {
             guard let delivery = sent.delivery else {
                 return SettingsPage.success(t("The event is outdated, so it was not sent."))
             }
-            return delivery.problem.isEmpty
+            return delivery.error.isEmpty
                 ? SettingsPage.success(t("The event arrived."))
-                : SettingsPage.failure(t("The event failed again."), because: delivery.problem)
+                : SettingsPage.failure(t("The event failed again."), because: delivery.error)
         }
         addStep(routes, "/skip") { page, calls, form in
             let (t, event, found) = (calls.t, form["event"], page.data.deliveries)

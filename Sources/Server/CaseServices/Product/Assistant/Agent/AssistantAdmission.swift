@@ -7,7 +7,7 @@ import Primitives
 extension SystemState {
     /// True if the queue has the AI agent switched on, and there is an article that it may offer.
     func assistantServes(_ id: QueueID) -> Bool {
-        queue(id)?.hasAssistant == true && articles.contains(where: \.isSendable)
+        queue(id)?.hasAssistant == true && articles.contains(where: \.mayBeOffered)
     }
 }
 
@@ -49,7 +49,7 @@ extension ServiceContext {
             new.offer = ArticleUse(offered: articles)
             return
         }
-        switch chat.decide(matches: articles.map(\.id)) {
+        switch chat.decide(matches: articles.map(\.slug)) {
         case .handOver(.requested(.urgent)): new.priority = .urgent
         case .handOver(.noMatch): new.offer = ArticleUse()
         case .handOver: break
@@ -73,8 +73,8 @@ extension ServiceContext {
             limit: AgentConversation.articlesMax
         )
         let state = system.machine.state
-        return found.articles.compactMap { state.article($0.id) }
-            .filter { $0.isPublic && (toSample ? $0.isAutomatic : $0.isSendable) }
-            .map { ArticleReference(id: $0.name, title: $0.title, version: $0.version) }
+        return found.articles.compactMap { state.article($0.slug) }
+            .filter { $0.isPublic && (toSample ? $0.aiApproved : $0.mayBeOffered) }
+            .map { ArticleReference(slug: $0.name, title: $0.title, version: $0.version) }
     }
 }

@@ -40,7 +40,7 @@ final class AssistantJob: ShardListener {
     /// Runs until its task is cancelled.
     func run() async {
         context.hints.listen { [weak self] passed in
-            guard let self, passed.hint == .left, passed.outline.owner == .assistant,
+            guard let self, passed.hint == .left, passed.outline.assignee == .assistant,
                 Int(passed.id.shard.rawValue) < wakes.count
             else { return }
             // The next tick wakes the shard, so another node has time to say that the visitor is there.
@@ -109,7 +109,7 @@ final class AssistantJob: ShardListener {
         async throws
     {
         var query = CaseQuery(scope: nil)
-        (query.owner, query.statuses, query.limit) = (.assistant, [.open], Self.batchMax)
+        (query.assignee, query.statuses, query.limit) = (.assistant, [.open], Self.batchMax)
         repeat {
             let page = try await context.read(shard) { [query] in try $0.list(query) }
             let left = page.records.filter { !$0.isSample && !queues.contains($0.queue) }

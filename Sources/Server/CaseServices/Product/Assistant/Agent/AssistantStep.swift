@@ -82,17 +82,17 @@ struct AssistantStep: Sendable {
         let t = language.flatMap(Language.named) ?? state.language(preferring: nil)
         var use: ArticleUse?
         let text: String
-        switch conversation.decide(matches: articles.map(\.id)) {
+        switch conversation.decide(matches: articles.map(\.slug)) {
         case .handOver(let reason): return HandOverReason(reason)
         case .askForQuestion: text = t("Hi! What is your question?")
         case .askWhetherItHelped:
             text = t("You are welcome. Did that help, or would you like to talk to a person?")
         case .offer(let ids):
-            let offered = articles.filter { ids.contains($0.id) }
+            let offered = articles.filter { ids.contains($0.slug) }
             use = ArticleUse(offered: offered)
             text = offered.map(\.title).joined(separator: "\n")
         }
-        let refusal = try await send(.comment(CaseMessage(text: text))) { $0.articles = use }
+        let refusal = try await send(.reply(CaseMessage(text: text))) { $0.articles = use }
         return refusal == nil ? nil : .unavailable
     }
 
@@ -111,7 +111,7 @@ struct AssistantStep: Sendable {
         )
         complete(&command)
         let scope = IdempotencyScope(
-            principal: .assistant,
+            user: .assistant,
             method: action.name.label,
             key: "\(record.id) \(record.version)",
             requestHash: .zero

@@ -29,7 +29,7 @@ extension AgentConversation.Line {
         case .commentAdded(let message, _) where entry.role == .aiAgent:
             let use = message.articles ?? ArticleUse()
             let articles = use.offered + (use.article.map { [$0] } ?? [])
-            self = .replied(articles.map { .init(id: $0.id, title: $0.title) })
+            self = .replied(articles.map { .init(id: $0.slug, title: $0.title) })
         case .commentAdded(let message, let byThirdParty)
         where byThirdParty || entry.role == .requester:
             self = .visitors(message.text)
@@ -38,18 +38,18 @@ extension AgentConversation.Line {
     }
 }
 
-extension CaseEntry {
+extension Entry {
     /// The summary repeats this many of the customer's questions, with this many bytes of each.
     private static let (questionsMax, questionBytesMax) = (3, 300)
 
     /// The names of the facts that wait for the company's language, which a shard does not know.
-    private enum SummaryFact: String {
+    private enum SummaryField: String {
         case asked, offered
     }
 
     /// True for an AI agent's hand-over, unless another program made it: that writes its own summary.
     private var isSummarized: Bool {
-        handOver != nil && (role != .aiAgent || author.id == PrincipalID.assistant.rawValue)
+        handOver != nil && (role != .aiAgent || author.id == UserID.assistant.rawValue)
     }
 
     /// Adds the facts for a hand-over's summary. Other entries stay as they are.
@@ -59,7 +59,7 @@ extension CaseEntry {
         let before = try shard.entries(of: record.id, limit: count, includeStaff: true)
             .filter { $0.number < number && !$0.isRedacted }
         let conversation = AgentConversation(before)
-        func add(_ fact: SummaryFact, _ value: String) {
+        func add(_ fact: SummaryField, _ value: String) {
             if !value.isEmpty { interaction.append(NamedValue(fact.rawValue, value)) }
         }
         for question in conversation.questions.prefix(Self.questionsMax) {
@@ -75,13 +75,13 @@ extension CaseEntry {
         guard isSummarized else { return }
         let t = state.language(preferring: nil)
         var lines = interaction.compactMap { fact -> String? in
-            switch SummaryFact(rawValue: fact.name) {
+            switch SummaryField(rawValue: fact.name) {
             case .asked: t("Asked: “\(fact.value)”")
             case .offered: t("Articles offered: \(fact.value)")
             case nil: nil
             }
         }
-        if interaction.allSatisfy({ $0.name == SummaryFact.asked.rawValue }) {
+        if interaction.allSatisfy({ $0.name == SummaryField.asked.rawValue }) {
             lines.append(t("No article was offered."))
         }
         lines.append(t("Why it was escalated: \(t.word(for: handOver))"))

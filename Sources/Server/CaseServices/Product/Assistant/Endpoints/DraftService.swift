@@ -27,7 +27,7 @@ struct DraftService: Sendable {
     {
         let record = try await open(request.caseIDText, by: actor)
         // Reading as the customer keeps everything internal out of the prompt, and so of the draft.
-        let customer = Actor(id: record.requester.principal, role: .requester, onlyCase: record.id)
+        let customer = Actor(id: record.requester.identity, role: .requester, onlyCase: record.id)
         let (title, messages): (String, [Prompt.Message])
         do {
             title = try await read(GetCase.self, record, .init(), by: customer).title
@@ -49,7 +49,7 @@ struct DraftService: Sendable {
             $0.unsupported = $0.parts.filter(\.isUnsupported).map(\.text)
             $0.sources = zip(UInt32(1)..., articles).map { number, article in
                 .with {
-                    ($0.number, $0.id) = (number, article.name)
+                    ($0.number, $0.slug) = (number, article.name)
                     ($0.title, $0.version) = (article.title, article.version)
                 }
             }
@@ -125,7 +125,7 @@ struct DraftService: Sendable {
     /// Returns the messages that `reader` may read, without quoted emails.
     private func messages(of record: Case, by reader: Actor) async throws -> [Prompt.Message] {
         var messages: [Prompt.Message] = []
-        var request = HistoryRequest.with { $0.pageSize = 1 }
+        var request = ListEntriesRequest.with { $0.pageSize = 1 }
         let latest = record.entryCount - min(record.entryCount, Self.entriesMax)
         while true {
             let page = try await read(GetHistory.self, record, request, by: reader)
@@ -162,7 +162,7 @@ struct DraftService: Sendable {
         let opening = "\(title)\n\(asked.first ?? "")"
         for question in asked.dropFirst().suffix(1) + [opening] {
             let matches = try await context.suggest(question, to: .customers)
-            let articles = usable(matches.articles.map(\.id))
+            let articles = usable(matches.articles.map(\.slug))
             if !articles.isEmpty { return articles }
         }
         throw Self.refusal("articles", "no public article matches the customer's question")
@@ -212,14 +212,14 @@ struct DraftService: Sendable {
 
 extension Prompt.Message {
     /// Nil for an entry without a person's or an AI agent's words.
-    fileprivate init?(_ entry: CaseEntry) {
+    fileprivate init?(_ entry: Entry) {
         guard !entry.text.isEmpty, !entry.isRedacted else { return nil }
         switch entry.kind {
         case .note, .interaction, .status: self.init(.note, entry.shownText)
-        case .comment where entry.author.type == .thirdParty: self.init(.other, entry.text)
+        case .reply where entry.author.type == .thirdParty: self.init(.other, entry.text)
         case .created where entry.role?.isStaff == true,
-            .comment where entry.role?.speaksForCompany == true:
-            self.init(entry.staffOnly ? .note : .agent, entry.shownText)
+            .reply where entry.role?.speaksForCompany == true:
+            self.init(entry.internal ? .note : .agent, entry.shownText)
         case _ where entry.isCustomersMessage: self.init(.customer, entry.text)
         default: return nil
         }

@@ -7,11 +7,11 @@ extension ServiceContext {
     func titled(_ use: ArticleUse) -> ArticleUse {
         let state = system.machine.state
         func titled(_ given: ArticleReference) -> ArticleReference {
-            guard let article = state.article(given.id) else {
-                return ArticleReference(id: given.id, version: given.version)
+            guard let article = state.article(given.slug) else {
+                return ArticleReference(slug: given.slug, version: given.version)
             }
             return ArticleReference(
-                id: given.id,
+                slug: given.slug,
                 title: article.isPublic ? article.title : "",
                 version: given.version == 0 ? article.version : given.version
             )

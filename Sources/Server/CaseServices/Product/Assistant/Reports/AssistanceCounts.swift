@@ -21,11 +21,11 @@ struct AssistanceCounts {
         let used = counts.keys.filter { [.answered, .inserted].contains($0.kind) }
         return Set(used.map(\.name)).subtracting([""]).map { id in
             ArticleCounts.with {
-                ($0.id, $0.title) = (id, title(id))
+                ($0.slug, $0.title) = (id, title(id))
                 ($0.answered, $0.resolved) = (self[.answered, id], self[.resolved, id])
                 ($0.handedOver, $0.inserted) = (self[.handedOver, id], self[.inserted, id])
             }
-        }.sorted { ($1.answered + $1.inserted, $0.id) < ($0.answered + $0.inserted, $1.id) }
+        }.sorted { ($1.answered + $1.inserted, $0.slug) < ($0.answered + $0.inserted, $1.slug) }
     }
 
     /// Fills in the numbers of a report.

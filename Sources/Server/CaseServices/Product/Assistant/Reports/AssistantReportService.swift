@@ -44,7 +44,7 @@ struct AssistantReportService: Sendable {
         report.queues = state.queues.filter(\.hasAssistant).map(\.id.rawValue)
         report.articleCount = UInt32(articles.count)
         report.publicCount = UInt32(articles.count(where: \.isPublic))
-        report.automaticCount = UInt32(articles.count(where: \.isSendable))
+        report.aiApprovedCount = UInt32(articles.count(where: \.mayBeOffered))
         report.sampleCount = UInt32(articles.count(where: \.isSample))
         report.articles = counts.articles { state.article($0)?.title ?? "" }
         counts.fill(&report)
@@ -127,7 +127,7 @@ struct AssistantReportService: Sendable {
     private func hasArticle(_ question: OpenQuestion) async throws -> Bool {
         let found = try await context.suggest(question.text, to: .staff, limit: 1, embeds: false)
         guard let best = found.articles.first else { return false }
-        return state.article(best.id).map { $0.changedAt.rawValue > question.atMs } == true
+        return state.article(best.slug).map { $0.updatedAt.rawValue > question.createdAtMs } == true
     }
 
     private func counts(days: UInt32) async throws -> AssistanceCounts {

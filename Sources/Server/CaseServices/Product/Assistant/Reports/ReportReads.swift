@@ -31,7 +31,7 @@ extension ReadOpenQuestions: ShardQuery {
         return try shard.cases(marked: mark, since: firstDay, limit: Int(limit)).map { record in
             // A case without a question stays in the answer, so that the caller sees a full page.
             var question = OpenQuestion.with {
-                ($0.caseID, $0.atMs) = (record.id, record.createdAt.rawValue)
+                ($0.caseID, $0.createdAtMs) = (record.id, record.createdAt.rawValue)
                 $0.wasAnswered = record.assistance?.offered.isEmpty == false
             }
             let entries = try shard.entries(
@@ -64,7 +64,7 @@ extension HistoryEntry {
         case .commentAdded(let added, false) where role == .requester: message = added
         default: return nil
         }
-        guard message.interaction?.channel != .call else { return nil }
+        guard message.interaction?.channel != .phone else { return nil }
         let start = Question(message.text).text
         let spoken = message.interaction?.channel == .chat ? ChatTranscript.lines(of: start) : []
         let lines =

@@ -1,7 +1,0 @@
-import Primitives
-
-extension PrincipalID {
-    /// The built-in AI agent. It is in no directory, and the space keeps any account from having
-    /// its name.
-    public static let assistant = PrincipalID("AI agent")
-}
