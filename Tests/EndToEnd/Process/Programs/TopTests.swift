@@ -11,7 +11,7 @@ struct TopTests {
         struct Node: Decodable {
             let node_id: UInt64
             let answers: Bool
-            let notReadyReasons: [String]
+            let not_ready_reasons: [String]
             let leads: Int
             let commands_per_second: Double?
             let calls_per_second: Double?
@@ -27,7 +27,7 @@ struct TopTests {
         let groups: [Group]
 
         /// Whether every node answers and has no reason to be not ready.
-        var isEveryNodeReady: Bool { nodes.allSatisfy { $0.answers && $0.notReadyReasons.isEmpty } }
+        var isEveryNodeReady: Bool { nodes.allSatisfy { $0.answers && $0.not_ready_reasons.isEmpty } }
 
         /// Whether every Raft group has a leader in this sample.
         var hasEveryLeader: Bool {
