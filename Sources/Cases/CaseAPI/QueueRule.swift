@@ -1,17 +1,17 @@
 /// A rule that the company sets and a queue may override. The raw value is the setting's name.
 public enum QueueRule: String, CaseIterable, Sendable {
     /// The SLA targets.
-    case slaTargets
+    case slaTargets = "sla-targets"
     /// Whether supervisors are alerted when a case is overdue.
     case alertWhenOverdue = "alert-when-overdue"
     /// The weekly business hours.
-    case businessHours
+    case businessHours = "business-hours"
     /// The days without business hours.
     case holidays
     /// The time zone of hours and holidays.
-    case timeZone
+    case timeZone = "time-zone"
     /// Whether an email that opens a case is acknowledged.
-    case sendAcknowledgement
+    case sendAcknowledgement = "send-acknowledgement"
     /// The acknowledgement's text.
     case acknowledgementText = "acknowledgement-text"
     /// The wait before a silent customer is reminded.
@@ -26,8 +26,10 @@ public enum QueueRule: String, CaseIterable, Sendable {
         switch self {
         case .slaTargets: "sla_targets"
         case .alertWhenOverdue: "alert_when_overdue"
-        case .businessHours, .holidays, .timeZone: rawValue
-        case .sendAcknowledgement: "acknowledges"
+        case .businessHours: "business_hours"
+        case .holidays: "holidays"
+        case .timeZone: "time_zone"
+        case .sendAcknowledgement: "send_acknowledgement"
         case .acknowledgementText: "acknowledgement"
         case .remindAfter: "remind_after"
         case .reminderText: "reminder"

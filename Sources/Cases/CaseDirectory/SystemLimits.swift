@@ -4,7 +4,7 @@ import Primitives
 
 /// Limits on the system group's data, all of which is kept in memory on every node.
 package enum SystemLimits {
-    /// The maximum size in bytes of a user, team, queue or token id. It fits any mail address
+    /// The maximum size in bytes of a user, team, queue or token id. It fits any email address
     /// (254 bytes, RFC 5321) with its scheme.
     package static let idBytesMax = RequestLimits.nameBytesMax
     /// The maximum size of a display name in bytes.
@@ -36,14 +36,14 @@ package enum SystemLimits {
     package static let teamsMax = 1_000
     /// The maximum number of queues. The list must stay manageable for users.
     package static let queuesMax = 1_000
-    /// The maximum number of verified mail addresses and phone numbers per requester. Every read of
+    /// The maximum number of verified email addresses and phone numbers per requester. Every read of
     /// the requester's cases checks them.
     package static let contactsMax = RequestLimits.contactsMax
     /// The maximum number of phones per agent or supervisor: desk, mobile, softphone and to spare.
     package static let staffPhonesMax = 8
     /// The maximum size of such a phone's number, extension or SIP name.
     package static let staffPhoneBytesMax = 96
-    /// The maximum number of mail addresses, phone numbers and chat widgets routed to one queue.
+    /// The maximum number of email addresses, phone numbers and chat widgets routed to one queue.
     package static let recipientsMax = RequestLimits.recipientsMax
     /// The number of directory and settings changes kept in the audit chain. It allows ten per day
     /// for five years.
@@ -95,7 +95,7 @@ package enum SystemLimits {
     /// The default time for which a case stays assigned to an absent agent while the customer waits
     /// for a reply.
     package static let unassignAfterDefault = TimeSpan.seconds(1_800)
-    /// The allowed range of a service level's target time.
+    /// The allowed range of an SLA target.
     package static let slaTargetBounds = TimeSpan.seconds(1)...TimeSpan.days(90)
     /// The maximum number of opening periods per day.
     package static let openingsMax = 8
@@ -150,7 +150,7 @@ package enum SystemLimits {
     /// at most one result, so removing several shrinks a backlog. The number is small so that
     /// applying stays fast.
     package static let resultsDroppedPerCommandMax = 16
-    /// The number of nightly runs kept on record (two months of daily runs).
+    /// The number of archive runs kept on record (two months of daily runs).
     package static let archiveRunsKept = 64
     /// The maximum number of shard placements in one command, enough for all shards.
     package static let placementsPerCommandMax = 1_024

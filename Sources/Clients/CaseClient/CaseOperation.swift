@@ -27,11 +27,11 @@ extension CaseOperation {
         return CaseOperation(wire)
     }
 
-    /// Changes the CC list of a comment, question or solution. The customer's CC recipients are
+    /// Changes the CC list of a reply, question or solution. The customer's CC recipients are
     /// included by default.
     /// - Parameters:
-    ///   - added: the mail addresses to add.
-    ///   - removed: the mail addresses to remove.
+    ///   - added: the email addresses to add.
+    ///   - removed: the email addresses to remove.
     /// - Returns: a copy of the action with these CC changes.
     public func inCopy(to added: [String], without removed: [String] = []) -> CaseOperation {
         var wire = wire
@@ -40,7 +40,7 @@ extension CaseOperation {
         return CaseOperation(wire)
     }
 
-    /// Sends a comment, question or solution to these addresses in Bcc too. Only staff can read
+    /// Sends a reply, question or solution to these addresses in Bcc too. Only staff can read
     /// them, and later replies do not go to them. Cc and Bcc together have at most 20 addresses.
     public func inBlindCopy(to addresses: [String]) -> CaseOperation {
         var wire = wire
@@ -48,7 +48,7 @@ extension CaseOperation {
         return CaseOperation(wire)
     }
 
-    /// Records with a comment, question or solution the article that it quotes, and those that were
+    /// Records with a reply, question or solution the article that it quotes, and those that were
     /// suggested for it. The reports on the AI agent count these records.
     public func using(_ articles: ArticleUse?) -> CaseOperation {
         var wire = wire
@@ -56,7 +56,7 @@ extension CaseOperation {
         return CaseOperation(wire)
     }
 
-    /// Copies a comment, question or solution only to the addresses that `inCopy` added. Use it to
+    /// Copies a reply, question or solution only to the addresses that `inCopy` added. Use it to
     /// send to exactly the recipients that a person has seen, whatever arrived meanwhile.
     public func replacingCc() -> CaseOperation {
         var wire = wire
@@ -100,7 +100,7 @@ extension CaseOperation {
         CaseOperation(.redact(.with { $0.words = words }))
     }
 
-    /// Accepts the solution without a comment.
+    /// Accepts the solution without a reply.
     public static let acceptSolution = acceptSolution(saying: "")
 
     /// Changes the fields that are set in `update`.

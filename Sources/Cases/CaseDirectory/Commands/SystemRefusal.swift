@@ -24,10 +24,10 @@ extension SystemRefusal: CustomStringConvertible {
         case .keyReused: "the idempotency key was used with other content"
         case .staleEpoch(let current):
             "a coordinator with a later epoch is at work (\(current.incarnation).\(current.term))"
-        case .notDue(let boundary): "the night begins at \(boundary)"
-        case .wrongNight(let expected): "the next night has number \(expected)"
-        case .nightRunning(let number): "night \(number) is not finished"
-        case .nightIncomplete(let missing): "\(missing) shards are not done with the night"
+        case .notDue(let boundary): "the archive run begins at \(boundary)"
+        case .wrongNight(let expected): "the next archive run has number \(expected)"
+        case .nightRunning(let number): "archive run \(number) is not finished"
+        case .nightIncomplete(let missing): "\(missing) shards are not done with the archive run"
         }
     }
 }

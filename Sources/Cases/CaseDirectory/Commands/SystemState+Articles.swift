@@ -28,7 +28,7 @@ extension SystemState {
             try Validation.count(own + 1, max: SystemLimits.articlesOfAgentMax, field: "articles")
         }
         if new.version != 0, new.version != old?.version {
-            guard let old else { throw .notFound(field: "article.name", id: new.name) }
+            guard let old else { throw .notFound(field: "article.slug", id: new.name) }
             throw .articleChanged(current: old.version)
         }
         if let old {
@@ -58,7 +58,7 @@ extension SystemState {
         toArticle name: String,
         by author: UserID?
     ) throws(SystemRefusal) -> String {
-        guard var article = article(name) else { throw .notFound(field: "name", id: name) }
+        guard var article = article(name) else { throw .notFound(field: "slug", id: name) }
         guard question.utf8.contains(where: { $0 > 0x20 }) else {
             throw .invalid(field: "question", reason: "is empty")
         }

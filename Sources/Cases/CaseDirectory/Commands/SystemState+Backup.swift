@@ -64,7 +64,7 @@ extension SystemState {
     /// True if the cluster was restored and an admin has not yet opened it for normal operation.
     package var isClosed: Bool { restoration != nil && restoration?.openedAt == nil }
 
-    /// True while timers and outgoing mail are paused after a restore.
+    /// True while timers and outgoing email are paused after a restore.
     ///
     /// The pause lasts until an admin opens the cluster and the mailboxes have been read again, to
     /// recover lost customer replies. Mailboxes that report an error are not waited for.
@@ -80,7 +80,7 @@ extension SystemState {
         restoration?.openedAt.flatMap { now < $0 + Self.graceAfterRestore ? $0 : nil }
     }
 
-    /// Returns true if a mail written at `time` must not be sent after a restore, because the
+    /// Returns true if an email written at `time` must not be sent after a restore, because the
     /// original cluster may have sent it already.
     package func withholdsMail(writtenAt time: Timestamp) -> Bool {
         restoration.map { time <= $0.latest && !$0.sendsWaiting } ?? false

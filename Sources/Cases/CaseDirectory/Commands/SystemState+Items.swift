@@ -135,8 +135,9 @@ extension DirectoryKind {
     /// The refusal of a name that is taken, which names the field as the kind's Put has it.
     package func exists(_ name: String) -> SystemRefusal {
         switch subject {
-        case .mailbox: .exists(field: "mailbox.address", id: name)
-        case .article: .exists(field: "article.name", id: name)
+        case .mailbox: .exists(field: "mailbox.email", id: name)
+        case .article: .exists(field: "article.slug", id: name)
+        case .savedReply: .exists(field: "saved_reply.name", id: name)
         case .blockedSender: .exists(field: "sender.name", id: name)
         default: .exists(field: "\(subject.label).name", id: name)
         }

@@ -1,8 +1,8 @@
 import CaseModel
 
-// Chooses the sender of outgoing mail.
+// Chooses the sender of outgoing email.
 extension SystemState {
-    /// The outgoing mail settings attached to case commands. Nil if sending mail is not configured.
+    /// The outgoing email settings attached to case commands. Nil if sending email is not configured.
     ///
     /// Without an address to send from, emails still enter the outbox. They wait there, and their
     /// cases show why.
@@ -32,7 +32,7 @@ extension SystemState {
         return title.isEmpty ? mailSender(for: id)?.queue.title ?? "" : title
     }
 
-    /// The help desk's own mail domains, in lower case. Unless the setting names them, they are those
+    /// The help desk's own email domains, in lower case. Unless the setting names them, they are those
     /// of the queues' addresses, without the domains at which anybody can get an address.
     package var mailDomains: [String] {
         guard settings.emailDomains.isEmpty else { return settings.emailDomains }
@@ -41,9 +41,9 @@ extension SystemState {
             .filter { !PublicEmailDomains.contains($0) }
     }
 
-    /// Returns the queue and the address from which a queue's mails are sent.
+    /// Returns the queue and the address from which a queue's emails are sent.
     ///
-    /// Uses the first queue that has a mail address: the given queue, then the default queue, then
+    /// Uses the first queue that has an email address: the given queue, then the default queue, then
     /// any other. Among that queue's addresses, prefers one in `writtenTo` and otherwise uses the
     /// first. Falls back to a connected mailbox that no queue lists. Returns nil if there is none.
     package func mailSender(
@@ -56,7 +56,7 @@ extension SystemState {
             let meant = known.first { queue.recipients.contains($0) }
             for recipient in (meant.map { [$0] } ?? []) + queue.recipients {
                 guard let address = ContactURI.address(in: recipient) else { continue }
-                // If no mail relay is configured, mail can be sent only from the address of a
+                // If no email relay is configured, email can be sent only from the address of a
                 // connected mailbox.
                 if !settings.emailRelay.isEmpty || mailboxTable.count == 0
                     || mailbox(address) != nil

@@ -4,15 +4,15 @@ import Primitives
 extension SystemState {
     package var nextNightNumber: UInt64 { (lastArchiveRun?.number ?? 0) + 1 }
 
-    /// The cutoff time of the last nightly run, or the cluster's creation time if there has been no
+    /// The cutoff time of the last archive run, or the cluster's creation time if there has been no
     /// run. The next run's cutoff must be later than this time.
     package var nightsBehind: Timestamp { lastArchiveRun?.boundary ?? cluster?.createdAt ?? .zero }
 
-    /// Automatic erasure of old cases is delayed by this many nightly runs. This gives an admin a
+    /// Automatic erasure of old cases is delayed by this many archive runs. This gives an admin a
     /// week to notice a wrong retention setting or a wrong clock before data is lost.
     package static let erasureDelayNights = 7
 
-    /// The latest nightly run erases the cases that were closed before this time. Nil if it erases
+    /// The latest archive run erases the cases that were closed before this time. Nil if it erases
     /// no cases.
     ///
     /// To avoid erasing too early, the calculation starts from the run `erasureDelayNights` before
@@ -62,7 +62,7 @@ extension SystemState {
         return "\(number)"
     }
 
-    /// Returns the nightly run with this number if it is in progress. Returns nil if the run has
+    /// Returns the archive run with this number if it is in progress. Returns nil if the run has
     /// finished, which means that the current command is a duplicate.
     private func open(_ number: UInt64) throws(SystemRefusal) -> NightRecord? {
         guard number > 0, number < nextNightNumber else {

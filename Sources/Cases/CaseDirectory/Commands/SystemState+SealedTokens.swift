@@ -3,7 +3,7 @@ import Primitives
 
 extension EndedSessions {
     /// Returns the name of the row for a `mailto:` address. It is a hash, so that no address
-    /// outlives an erasure. Plus addresses share a row, because they cost their assignee nothing.
+    /// outlives an erasure. Plus addresses share a row, because they cost their holder nothing.
     package static func customer(_ contact: UserID) -> SHA256Digest {
         SHA256Digest(hashing: Array(ContactURI.quotaName(contact.rawValue).utf8))
     }

@@ -30,7 +30,7 @@ extension SystemState {
         return ""
     }
 
-    /// The run that the coordinator owes, after a nightly run or an admin's request. Nil if none.
+    /// The run that the coordinator owes, after an archive run or an admin's request. Nil if none.
     package var dueVerification: VerificationRun? {
         let night = archiveRuns.last { $0.finishedAt != nil }?.number ?? 0
         let last = verification.last

@@ -26,7 +26,7 @@ extension ArticleRecord: DirectoryItem {
 
     package mutating func validate(in state: SystemState) throws(SystemRefusal) {
         guard Article.isName(name) else {
-            throw .invalid(field: "article.name", reason: "takes a to z, digits, - and _")
+            throw .invalid(field: "article.slug", reason: "takes a to z, digits, - and _")
         }
         title = Self.oneLine(title)
         guard !title.isEmpty else { throw .invalid(field: "article.title", reason: "is empty") }

@@ -11,7 +11,7 @@ extension CustomField: DirectoryItem {
 
     /// The search's own filters. A field of such a name could not be searched.
     private static let reservedNames = [
-        "after", "assignee", "before", "channel", "from", "on", "assignee", "priority", "queue",
+        "after", "assignee", "before", "channel", "from", "on", "priority", "queue",
         "status", "tag",
     ]
 

@@ -105,21 +105,23 @@ extension SystemState {
             }
     }
 
-    /// Returns the queue that receives mail for `address`, or the default queue if there is none.
+    /// Returns the queue that receives email for `address`, or the default queue if there is none.
     package func queueID(ofMailbox address: String) -> QueueID {
         queueRef(forRecipients: [address], channel: .email)?.id ?? settings.defaultQueue
     }
 
     mutating func put(_ mailbox: MailboxRecord, for id: QueueID) throws(SystemRefusal) -> String {
         guard let uri = ContactURI.mail(mailbox.email) else {
-            throw .invalid(field: "address", reason: "is not a mail address")
+            throw .invalid(field: "mailbox.email", reason: "is not an email address")
         }
-        guard var queue = queue(id) else { throw .notFound(field: "queue", id: id.rawValue) }
+        guard var queue = queue(id) else {
+            throw .notFound(field: "mailbox.queue", id: id.rawValue)
+        }
         try mailbox.validate(in: self)
-        try checkIsNotStaffEmail(uri, field: "address")
+        try checkIsNotStaffEmail(uri, field: "mailbox.email")
         try checkCapacity(for: mailbox)
         if let other = queueID(ofRecipient: uri), other != id {
-            throw .exists(field: "queue", id: other.rawValue)
+            throw .exists(field: "mailbox.queue", id: other.rawValue)
         }
         if !queue.recipients.contains(uri) {
             queue.recipients.append(uri)
@@ -130,7 +132,7 @@ extension SystemState {
             (mailbox.emptiedAt, mailbox.needsRereading) = (known.emptiedAt, known.needsRereading)
         } else if let restoration, isClosed {
             // Read the mailbox again from the restore point. The original cluster may have fetched
-            // mails from it after that point, and the restored data lacks them.
+            // emails from it after that point, and the restored data lacks them.
             (mailbox.emptiedAt, mailbox.needsRereading) = (restoration.cut, true)
         }
         store(.mailbox(mailbox))

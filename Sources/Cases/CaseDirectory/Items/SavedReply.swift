@@ -5,7 +5,7 @@ import Primitives
 extension SavedReply: RenamableItem {
     package static let directoryKind = DirectoryKind(
         subject: .savedReply,
-        plural: "replies",
+        plural: "saved replies",
         countMax: SystemLimits.repliesMax,
         editors: [.admin, .supervisor]
     )
@@ -23,42 +23,51 @@ extension SavedReply: RenamableItem {
     }
 
     package mutating func validate(in state: SystemState) throws(SystemRefusal) {
-        guard !name.isEmpty else { throw .invalid(field: "reply.name", reason: "is empty") }
-        try IDText.checkTitle(name, field: "reply.name")
+        guard !name.isEmpty else { throw .invalid(field: "saved_reply.name", reason: "is empty") }
+        try IDText.checkTitle(name, field: "saved_reply.name")
         guard !text.isEmpty || !steps.isEmpty else {
-            throw .invalid(field: "reply.text", reason: "is required, unless the reply is a macro")
+            throw .invalid(
+                field: "saved_reply.text",
+                reason: "is required, unless the reply is a macro"
+            )
         }
         if text.isEmpty, let trigger = referrer(in: state) {
-            throw .invalid(field: "reply.text", reason: "is required, because \(trigger) sends it")
+            throw .invalid(
+                field: "saved_reply.text",
+                reason: "is required, because \(trigger) sends it"
+            )
         }
         if !steps.isEmpty { try validateSteps(in: state) }
     }
 
     /// Refuses the steps that could not run on any case.
     private mutating func validateSteps(in state: SystemState) throws(SystemRefusal) {
-        addTags = try Self.tags(addTags, field: "reply.add_tags")
-        removeTags = try Self.tags(removeTags, field: "reply.remove_tags")
+        addTags = try Self.tags(addTags, field: "saved_reply.add_tags")
+        removeTags = try Self.tags(removeTags, field: "saved_reply.remove_tags")
         guard Set(addTags.map(TextKey.init)).isDisjoint(with: removeTags.map(TextKey.init)) else {
-            throw .invalid(field: "reply.remove_tags", reason: "has a tag that is also added")
+            throw .invalid(field: "saved_reply.remove_tags", reason: "has a tag that is also added")
         }
         guard queue.isEmpty || state.queue(QueueID(queue)) != nil else {
-            throw .notFound(field: "reply.queue", id: queue)
+            throw .notFound(field: "saved_reply.queue", id: queue)
         }
         guard text.isEmpty || !text.isBlank else {
-            throw .invalid(field: "reply.text", reason: "has only spaces")
+            throw .invalid(field: "saved_reply.text", reason: "has only spaces")
         }
         guard let status else { return }
         guard MacroSteps.statuses.contains(status) else {
-            throw .invalid(field: "reply.status", reason: "must be pending or resolved")
+            throw .invalid(field: "saved_reply.status", reason: "must be pending or resolved")
         }
         guard queue.isEmpty else {
             throw .invalid(
-                field: "reply.status",
+                field: "saved_reply.status",
                 reason: "can't go with a queue, because a transfer makes the case new"
             )
         }
         guard status != .pending || !text.isEmpty else {
-            throw .invalid(field: "reply.text", reason: "is required to set a case to pending")
+            throw .invalid(
+                field: "saved_reply.text",
+                reason: "is required to set a case to pending"
+            )
         }
     }
 

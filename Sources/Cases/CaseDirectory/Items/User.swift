@@ -25,7 +25,7 @@ extension UserRecord: DirectoryItem {
             ("user.queues", queues.isEmpty || role == .aiAgent),
             (contactsField(contacts.first), contacts.isEmpty || role == .requester),
             ("user.skills", skills.isEmpty || role.mayOwn),
-            ("user.maximum", caseLimit == 0 || role.mayOwn),
+            ("user.case_limit", caseLimit == 0 || role.mayOwn),
             ("user.admin", !hasAdminPermission || role.hasTeams),
             ("user.phones", phones.isEmpty || role.mayOwn),
             ("user.email_notifications", !hasEmailNotifications || role.isPerson),
@@ -35,7 +35,7 @@ extension UserRecord: DirectoryItem {
         }
         guard caseLimit <= SystemLimits.caseLimitMax else {
             throw .invalid(
-                field: "user.maximum",
+                field: "user.case_limit",
                 reason: "takes 0 to \(SystemLimits.caseLimitMax)"
             )
         }
@@ -66,7 +66,7 @@ extension UserRecord: DirectoryItem {
 
     /// The field of the request that a contact came from.
     private func contactsField(_ contact: String?) -> String {
-        contact?.utf8.starts(with: "tel:".utf8) == true ? "user.phones" : "user.addresses"
+        contact?.utf8.starts(with: "tel:".utf8) == true ? "user.phones" : "user.emails"
     }
 
     private mutating func validatePhones(in state: SystemState) throws(SystemRefusal) {

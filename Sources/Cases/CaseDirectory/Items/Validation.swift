@@ -26,7 +26,7 @@ enum Validation {
             guard let uri = ContactURI.normalized(text) else {
                 throw .invalid(
                     field: field,
-                    reason: "takes mail addresses, numbers as +4681234567, and widget:name"
+                    reason: "takes email addresses, numbers as +4681234567, and widget:name"
                 )
             }
             return uri

@@ -19,7 +19,7 @@ extension ViewRecord: DirectoryItem {
     package mutating func validate(in state: SystemState) throws(SystemRefusal) {
         guard !view.name.isBlank else { throw .invalid(field: "view.name", reason: "is empty") }
         try IDText.checkTitle(view.name, field: "view.name")
-        try IDText.checkTitle(view.query, field: "view.words")
+        try IDText.checkTitle(view.query, field: "view.query")
         guard !view.statuses.contains(.deleted) else {
             throw .invalid(field: "view.statuses", reason: "can't include the trash")
         }

@@ -34,7 +34,7 @@ extension WebhookRecord: RenamableItem {
         else {
             throw .invalid(
                 field: "webhook.user",
-                reason: "takes the name of an agent, supervisor, reviewer or AI agent"
+                reason: "takes the name of an integration, agent, supervisor, reviewer or AI agent"
             )
         }
         let types = WebhookEventType.allCases.map(\.rawValue)

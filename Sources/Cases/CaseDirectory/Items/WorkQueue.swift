@@ -33,9 +33,9 @@ extension WorkQueue: DirectoryItem {
         try check(unassignAfter, field: "queue.unassign_after")
         for id in supervisors where state.user(id)?.role != .supervisor {
             guard state.user(id) != nil else {
-                throw .notFound(field: "queue.helpers", id: id.rawValue)
+                throw .notFound(field: "queue.supervisors", id: id.rawValue)
             }
-            throw .invalid(field: "queue.helpers", reason: "takes supervisors")
+            throw .invalid(field: "queue.supervisors", reason: "takes supervisors")
         }
         supervisors = supervisors.map(\.rawValue).sortedOnce.map { UserID($0) }
     }

@@ -8,7 +8,7 @@ extension ClusterSettings {
     static let zoneBytesMax = 64
     private static let yearBounds: ClosedRange<UInt32> = 1...100
     private static let rateBounds: ClosedRange<Int64> = 1...1_000_000
-    /// The maximum number of items in a list setting, such as the list of mail domains.
+    /// The maximum number of items in a list setting, such as the list of email domains.
     private static let wordsMax = 32
 
     /// Splits a list at spaces and lowercases the items for comparison. Returns nil unless all

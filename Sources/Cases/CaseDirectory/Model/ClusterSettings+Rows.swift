@@ -14,17 +14,17 @@ extension ClusterSettings {
             { assign(span($1, in: reopenBounds), to: &$0.reopenWindow) }
         ),
         row(
-            "night",
+            "archive-time",
             "a time of day, as 02:00, or a period, as every 5s (1s to 7d)",
             "02:00",
-            "When the nightly run archives what was closed before.",
+            "When the archive run archives what was closed before.",
             { $0.archiveTime.description },
             { assign(ArchiveSchedule($1), to: &$0.archiveTime) }
         ),
         row(
             .timeZone,
             "a name of the zone database, as Europe/Stockholm",
-            "The time zone of business hours, reports and the nightly run."
+            "The time zone of business hours, reports and the archive run."
         ),
         row(
             .businessHours,
@@ -192,7 +192,7 @@ extension ClusterSettings {
             "public-url",
             "https://HOST or http://HOST, or nothing",
             "",
-            "Where customers reach the desk: mails to them end with a link to their case; empty: without one.",
+            "Where customers reach the desk: emails to them end with a link to their case; empty: without one.",
             { $0.publicURL },
             { assign(site($1), to: &$0.publicURL) }
         ),
@@ -357,7 +357,7 @@ extension ClusterSettings {
             "email-rate",
             "a number from 0 to 1000000",
             "0",
-            "Mails a minute that the mail relay gets at most, shared by the nodes; 0: as many as it takes.",
+            "Emails a minute that the email relay gets at most, shared by the nodes; 0: as many as it takes.",
             { String($0.emailRate) },
             { assign($1 == "0" ? 0 : rate($1), to: &$0.emailRate) }
         ),
@@ -365,7 +365,7 @@ extension ClusterSettings {
             "email-return-tags",
             "on or off",
             "on",
-            "Answers come back to support+ID@example.com, so that each report finds its case; off: your server takes no + there.",
+            "Replies come back to support+ID@example.com, so that each report finds its case; off: your server takes no + there.",
             { $0.emailReturnTags ? "on" : "off" },
             { assign(["on": true, "off": false][$1], to: &$0.emailReturnTags) }
         ),
@@ -373,7 +373,7 @@ extension ClusterSettings {
             "automatic-emails",
             "a number from 1 to 1000",
             "4",
-            "Acknowledgements that one mail address gets in an hour, at most.",
+            "Acknowledgements that one email address gets in an hour, at most.",
             { String($0.automaticEmails) },
             { assign(rate($1).flatMap { $0 <= 1_000 ? $0 : nil }, to: &$0.automaticEmails) }
         ),
@@ -381,7 +381,7 @@ extension ClusterSettings {
             "acknowledgements",
             "a number from 1 to 1000000",
             "200",
-            "Acknowledgements that leave in an hour altogether, at most: as many as the busiest hour brings cases by mail.",
+            "Acknowledgements that leave in an hour altogether, at most: as many as the busiest hour brings cases by email.",
             { String($0.acknowledgements) },
             { assign(rate($1), to: &$0.acknowledgements) }
         ),
@@ -389,7 +389,7 @@ extension ClusterSettings {
             "trusted-email-server",
             "host names, as mx.example.com, with spaces between them, or nothing",
             "",
-            "The name at the head of the Authentication-Results that your mail server adds; empty: no sender counts as proved.",
+            "The name at the head of the Authentication-Results that your mail server adds; empty: no sender counts as verified.",
             { $0.trustedEmailServers.joined(separator: " ") },
             { assign(words($1) { isHost($0) }, to: &$0.trustedEmailServers) }
         ),
@@ -397,13 +397,13 @@ extension ClusterSettings {
             "email-domains",
             "domains, as example.com, with spaces between them, or nothing",
             "",
-            "Your own mail domains: their forms write for customers, whom Reply-To names; empty: those of the queues' addresses.",
+            "Your own email domains: their forms write for customers, whom Reply-To names; empty: those of the queues' addresses.",
             { $0.emailDomains.joined(separator: " ") },
             { assign(words($1) { isHost($0) }, to: &$0.emailDomains) }
         ),
         row(
             "email-forms",
-            "mail addresses with spaces between them, or nothing",
+            "email addresses with spaces between them, or nothing",
             "",
             "Forms and groups elsewhere that write for customers, whom Reply-To names.",
             { $0.emailForms.joined(separator: " ") },
@@ -413,7 +413,7 @@ extension ClusterSettings {
             "erase-after",
             "whole years from 1y to 100y, or never",
             "never",
-            "Erases cases for good this long after they were closed. A new or shorter period first waits for \(SystemState.erasureDelayNights) nightly runs.",
+            "Erases cases for good this long after they were closed. A new or shorter period first waits for \(SystemState.erasureDelayNights) archive runs.",
             { $0.eraseAfterYears == 0 ? "never" : "\($0.eraseAfterYears)y" },
             { assign(years($1), to: &$0.eraseAfterYears) }
         ),

@@ -21,7 +21,7 @@ package struct ClusterSettings: Hashable, Sendable {
     package internal(set) var keyRetention = TimeSpan.days(1)
     /// How long a shard keeps the items of its change feed.
     package internal(set) var feedRetention = TimeSpan.days(7)
-    /// The queue for incoming mails, chats and calls whose recipient address belongs to no queue.
+    /// The queue for incoming emails, chats and calls whose recipient address belongs to no queue.
     package internal(set) var defaultQueue = QueueID("default")
 
     /// The country calling code that is assumed for incoming phone numbers without one. Empty if
@@ -43,10 +43,10 @@ package struct ClusterSettings: Hashable, Sendable {
     /// The URL of a customer in the CRM, with placeholders; see `CRMLink`. May be empty.
     package internal(set) var crmLink = ""
 
-    /// The destination of outgoing mail: an SMTP relay's URL without a password, or the absolute
-    /// path of a directory. If empty, no mail is sent.
+    /// The destination of outgoing email: an SMTP relay's URL without a password, or the absolute
+    /// path of a directory. If empty, no email is sent.
     package internal(set) var emailRelay = ""
-    /// The web UI's public URL, without a path. If empty, mails contain no link to the web UI.
+    /// The web UI's public URL, without a path. If empty, emails contain no link to the web UI.
     package internal(set) var publicURL = ""
     /// The help desk's name as shown to customers.
     package internal(set) var companyName = ""
@@ -66,23 +66,23 @@ package struct ClusterSettings: Hashable, Sendable {
     package internal(set) var masksCardNumbers = true
     /// Whether the desk offers admins the setup checklist.
     package internal(set) var showsChecklist = true
-    /// The maximum number of mails per minute that the cluster sends to the relay, or 0 for no
+    /// The maximum number of emails per minute that the cluster sends to the relay, or 0 for no
     /// limit.
     package internal(set) var emailRate: Int64 = 0
     /// Whether a reply's return address contains a tag that identifies the reply, as in
     /// `support+ID@example.com`.
     package internal(set) var emailReturnTags = true
-    /// The maximum number of automatic mails per address and hour.
+    /// The maximum number of automatic emails per address and hour.
     package internal(set) var automaticEmails: Int64 = 4
-    /// The maximum number of acknowledgement mails per hour for the whole help desk.
+    /// The maximum number of acknowledgement emails per hour for the whole help desk.
     package internal(set) var acknowledgements: Int64 = 200
     /// The names that the help desk's mail server uses in Authentication-Results headers, in lower
     /// case.
     package internal(set) var trustedEmailServers: [String] = []
-    /// The help desk's mail domains, in lower case. If empty, the domains of the queues' addresses
+    /// The help desk's email domains, in lower case. If empty, the domains of the queues' addresses
     /// are used.
     package internal(set) var emailDomains: [String] = []
-    /// The addresses of web forms and mailing groups that send mail on behalf of customers, in
+    /// The addresses of web forms and mailing groups that send email on behalf of customers, in
     /// lower case.
     package internal(set) var emailForms: [String] = []
     /// How many years a closed case is kept before it is erased. 0 keeps cases forever.

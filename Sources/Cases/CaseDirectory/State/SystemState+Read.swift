@@ -53,7 +53,7 @@ extension SystemState {
     }
 
     /// Returns all requester ids under which a customer may appear in cases. Returns an empty array
-    /// unless `text` is a name in the directory, a mail address or a phone number.
+    /// unless `text` is a name in the directory, an email address or a phone number.
     package func requesters(named text: String) -> [UserID] {
         let given = UserID(text)
         if let entry = user(given) { return [given] + entry.contacts.map { UserID($0) } }
@@ -138,7 +138,7 @@ extension SystemState {
 
     /// Returns the queues that alert this supervisor when a case needs help.
     ///
-    /// A queue alerts the supervisors in its `helpers` list. If that list is empty, it alerts its
+    /// A queue alerts the supervisors in its `supervisors` list. If that list is empty, it alerts its
     /// team's supervisors. If the team has none, it alerts all supervisors.
     package func queuesCalling(_ id: UserID) -> [QueueID] {
         let supervisors = userTable.sorted { $0.role == .supervisor }
@@ -158,7 +158,7 @@ extension SystemState {
     /// queue.
     ///
     /// - Parameters:
-    ///   - recipients: mail addresses, phone numbers or chat widgets, in the order given by the
+    ///   - recipients: email addresses, phone numbers or chat widgets, in the order given by the
     ///     channel.
     ///   - channel: determines how the recipients are parsed.
     /// - Returns: nil only before the cluster is bootstrapped.
@@ -183,12 +183,12 @@ extension SystemState {
         return found
     }
 
-    /// Returns true if the mail address belongs to one of the help desk's queues.
+    /// Returns true if the email address belongs to one of the help desk's queues.
     package func isOwn(address: String) -> Bool {
         ContactURI.mail(address).flatMap(queueID(serving:)) != nil
     }
 
-    /// Returns the requester for a mail address: the user with this verified address, or else
+    /// Returns the requester for an email address: the user with this verified address, or else
     /// a `mailto:…` id. Nil if the address is invalid.
     package func requester(forAddress address: String) -> UserID? {
         ContactURI.mail(address).map { userID(ofContact: $0) ?? UserID($0) }
@@ -220,7 +220,7 @@ extension SystemState {
     }
 
     package var lastArchiveRun: NightRecord? { archiveRuns.last }
-    /// The nightly run in progress, if any.
+    /// The archive run in progress, if any.
     package var activeArchiveRun: NightRecord? {
         archiveRuns.last.flatMap { $0.finishedAt == nil ? $0 : nil }
     }

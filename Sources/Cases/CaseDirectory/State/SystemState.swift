@@ -3,7 +3,7 @@ import CaseModel
 import Primitives
 
 /// The system group's replicated state: the cluster's identity and members, the directory with its
-/// permissions, and the nightly runs.
+/// permissions, and the archive runs.
 ///
 /// It is deterministic and uses no clock, I/O, randomness or hash order. Replicas that apply the
 /// same commands have equal states and write the same rows.
@@ -17,7 +17,7 @@ package struct SystemState: Sendable, Equatable {
     package internal(set) var cluster: ClusterIdentity?
     package internal(set) var settings = ClusterSettings()
     package internal(set) var shardMap: [ShardPlacement] = []
-    /// The most recent nightly runs, oldest first. Holds at most `SystemLimits.nightsKept`.
+    /// The most recent archive runs, oldest first. Holds at most `SystemLimits.nightsKept`.
     package internal(set) var archiveRuns: [NightRecord] = []
     package internal(set) var backup: BackupRecord?
     package internal(set) var verification = Verification()
@@ -229,14 +229,14 @@ package struct SystemState: Sendable, Equatable {
         queueByRecipient[TextKey(recipient)]
     }
 
-    /// Returns the queue for a mail, call or chat to a normalized recipient. `billing+invoice-7@`
+    /// Returns the queue for an email, call or chat to a normalized recipient. `billing+invoice-7@`
     /// falls back to `billing@` unless a queue has the exact address.
     func queueID(serving recipient: String) -> QueueID? {
         queueID(ofRecipient: recipient)
             ?? ContactURI.withoutTag(recipient).flatMap(queueID(ofRecipient:))
     }
 
-    /// Returns the user who has this normalized mail address or phone number.
+    /// Returns the user who has this normalized email address or phone number.
     func userID(ofContact contact: String) -> UserID? {
         userByContact[TextKey(contact)]
     }

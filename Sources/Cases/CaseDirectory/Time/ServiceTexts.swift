@@ -2,7 +2,7 @@ import CaseAPI
 import CaseModel
 import Primitives
 
-// Parses and formats service levels and opening hours.
+// Parses and formats SLA targets and business hours.
 
 extension ServiceLevel {
     /// Parses a target such as `urgent first_response 30m`. Returns nil if the text is invalid.
@@ -31,7 +31,7 @@ extension OpeningHours {
     private static let years: Int64 = 20
     private static let weekdays = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"]
 
-    /// Parses opening hours such as `mon-fri 08:00-12:00 13:00-17:00, sat 10:00-14:00`.
+    /// Parses business hours such as `mon-fri 08:00-12:00 13:00-17:00, sat 10:00-14:00`.
     /// - Parameters:
     ///   - text: the weekly hours, or empty for always open.
     ///   - holidays: the closed days, such as `2026-12-25`.
@@ -111,7 +111,7 @@ extension OpeningHours {
     }
 
     private static func wrong(_ reason: String) -> SystemRefusal {
-        .invalid(field: "queue.hours", reason: reason)
+        .invalid(field: "queue.business_hours", reason: reason)
     }
 
     /// Parses a weekday (`mon`) or a range of weekdays (`mon-fri`).
@@ -135,7 +135,7 @@ extension OpeningHours {
     }
 
     static func offsets(_ rules: ZoneRules, from now: Timestamp) -> [Offset] {
-        // Start one year in the past, because service-level deadlines may still be computed for
+        // Start one year in the past, because SLA deadlines may still be computed for
         // year-old cases.
         var seconds = now.rawValue / 1_000 - 366 * CivilDay.seconds
         let end = seconds + years * 366 * CivilDay.seconds

@@ -2,7 +2,7 @@ import Primitives
 
 /// A time zone's UTC offsets and transitions, parsed from a zone file that the caller has read.
 ///
-/// The platform's time zone API is not used, because the time of a nightly run must not depend on a
+/// The platform's time zone API is not used, because the time of an archive run must not depend on a
 /// machine's libraries. That time is computed once from these rules and then replicated.
 package struct ZoneRules: Hashable, Sendable {
     /// From `at` on, local time is `offset` ahead of UTC.

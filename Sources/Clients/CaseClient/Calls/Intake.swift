@@ -1,7 +1,7 @@
 import CaseAPI
 
 extension CaseClient.Intake {
-    /// Submits an incoming mail, chat or call (a contact). It creates a case or is added to an
+    /// Submits an incoming email, chat or call (a contact). It creates a case or is added to an
     /// existing one.
     ///
     /// Retries need no idempotency key, because duplicates are recognised by Message-ID, chat ID or

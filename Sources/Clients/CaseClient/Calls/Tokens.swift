@@ -8,7 +8,7 @@ extension CaseClient.Directory {
     /// Issues a token. The cluster returns a secret only once, so a token whose response was lost
     /// is revoked, and another one is issued.
     /// - Parameters:
-    ///   - user: The token's assignee.
+    ///   - user: The token's user.
     ///   - name: Tells people the token's use, such as `CRM`.
     ///   - lifetime: For example 30d or 12h. Empty means unlimited, or 7d with `signsInOnce`.
     ///   - signsInOnce: If true, the token is valid only for a single sign-in to the desk.

@@ -23,7 +23,7 @@ final class Nodes: Sendable {
     /// any cluster's size, and stops a faulty server from causing unlimited connections.
     static let hintedMax = 16
 
-    /// The maximum size of an RPC message, in bytes. It fits the largest incoming mail plus the
+    /// The maximum size of an RPC message, in bytes. It fits the largest incoming email plus the
     /// request's other fields.
     static let messageBytesMax = SubmitRequest.Contact.bytesMax + 64 * 1_024
 

@@ -59,7 +59,7 @@ import Testing
         cluster.must(.remove(.article, "lamp"))
         #expect(
             cluster.apply(put { $0.version = 2 }).refusal
-                == .notFound(field: "article.name", id: "lamp")
+                == .notFound(field: "article.slug", id: "lamp")
         )
     }
 

@@ -129,7 +129,7 @@ import Testing
             { $0.queues = [QueueID("default")] }
         ),
         (
-            .invalid(field: "user.addresses", reason: "does not go with the role agent"),
+            .invalid(field: "user.emails", reason: "does not go with the role agent"),
             { $0.contacts = ["a@b"] }
         ),
         (
@@ -140,11 +140,11 @@ import Testing
             }
         ),
         (
-            .invalid(field: "user.maximum", reason: "does not go with the role reviewer"),
+            .invalid(field: "user.case_limit", reason: "does not go with the role reviewer"),
             { $0.role = .reviewer }
         ),
         (
-            .invalid(field: "user.maximum", reason: "takes 0 to 1000"),
+            .invalid(field: "user.case_limit", reason: "takes 0 to 1000"),
             { $0.caseLimit = 1_001 }
         ),
         (.notFound(field: "user.teams", id: "x"), { $0.teams = [TeamID("x")] }),
@@ -185,7 +185,7 @@ import Testing
                 WorkQueue(id: QueueID("r"), team: team, recipients: ["nonsense"]),
                 .invalid(
                     field: "queue.addresses",
-                    reason: "takes mail addresses, numbers as +4681234567, and widget:name"
+                    reason: "takes email addresses, numbers as +4681234567, and widget:name"
                 )
             ),
             (
@@ -204,7 +204,7 @@ import Testing
         for (queue, refusal) in cases {
             #expect(cluster.apply(.put(queue)).refusal == refusal)
         }
-        // A queue's mail addresses can be changed or removed. Another queue can then use a removed
+        // A queue's email addresses can be changed or removed. Another queue can then use a removed
         // address.
         cluster.must(
             .put(WorkQueue(id: QueueID("q"), team: team, recipients: ["c@d", "a@b"])),
@@ -229,7 +229,7 @@ import Testing
         let taken = cluster.apply(
             .putUser(.requester("kund-2", contacts: ["kund@example.com"]))
         )
-        #expect(taken.refusal == .exists(field: "user.addresses", id: "kund-1"))
+        #expect(taken.refusal == .exists(field: "user.emails", id: "kund-1"))
         cluster.must(
             .putUser(.requester("kund-1", contacts: ["+46701234567"])),
             .putUser(.requester("kund-2", contacts: ["kund@example.com"]))
@@ -285,7 +285,7 @@ import Testing
         }
         #expect(try cluster.reloaded() == cluster.state)
         #expect(cluster.state.hasKnown(anna))
-        // A removed user's mail address can be reused, although their name cannot.
+        // A removed user's email address can be reused, although their name cannot.
         let other = UserRecord(
             id: UserID("anna2"),
             role: .requester,

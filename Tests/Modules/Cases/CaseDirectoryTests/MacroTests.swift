@@ -18,13 +18,13 @@ import Testing
 
     @Test mutating func aMacroThatCouldNotRunIsRefusedForItsField() {
         let invalid = [
-            ("reply.status", macro("Hi", .queue("default"), .status(.resolved))),
-            ("reply.status", macro("Hi", .status(.closed))),
-            ("reply.text", macro("", .status(.pending))),
-            ("reply.text", macro("")),
-            ("reply.text", macro(" ", .addTag("a"))),
-            ("reply.add_tags", macro("", .addTag(" "))),
-            ("reply.remove_tags", macro("", .addTag("a"), .removeTag("a"))),
+            ("saved_reply.status", macro("Hi", .queue("default"), .status(.resolved))),
+            ("saved_reply.status", macro("Hi", .status(.closed))),
+            ("saved_reply.text", macro("", .status(.pending))),
+            ("saved_reply.text", macro("")),
+            ("saved_reply.text", macro(" ", .addTag("a"))),
+            ("saved_reply.add_tags", macro("", .addTag(" "))),
+            ("saved_reply.remove_tags", macro("", .addTag("a"), .removeTag("a"))),
         ]
         for (field, command) in invalid {
             guard case .invalid(field, _)? = cluster.apply(command).refusal else {
@@ -34,7 +34,7 @@ import Testing
         }
         #expect(
             cluster.apply(macro("", .queue("none"))).refusal
-                == .notFound(field: "reply.queue", id: "none")
+                == .notFound(field: "saved_reply.queue", id: "none")
         )
     }
 

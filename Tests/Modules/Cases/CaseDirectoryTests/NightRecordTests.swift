@@ -36,7 +36,7 @@ import Testing
         #expect(cluster.state.activeArchiveRun == nil)
         #expect(cluster.state.lastArchiveRun?.finishedAt == cluster.now)
         cluster.must(second)
-        // Repeating the commands of the previous nightly run has no effect.
+        // Repeating the commands of the previous archive run has no effect.
         cluster.must(.nightShardDone(number: 1, shard: ShardID(0), epoch: cluster.epoch), finish)
         #expect(cluster.state.activeArchiveRun?.shardsDone.count == 0)
         #expect(try cluster.reloaded() == cluster.state)

@@ -40,15 +40,18 @@ import Testing
         cluster.must(.put(replies[0]), .put(replies[1]), .put(trigger("t", sends: "A")))
         let before = cluster.state
         let refusals: [(SystemCommand, SystemRefusal)] = [
-            (.put(replies[1], renaming: "A"), .exists(field: "reply.name", id: "B")),
+            (.put(replies[1], renaming: "A"), .exists(field: "saved_reply.name", id: "B")),
             (.put(replies[1], renaming: "X"), .notFound(field: "rename_from", id: "X")),
             (
                 .put(SavedReply(name: "C", text: "Hi", queue: "none"), renaming: "A"),
-                .notFound(field: "reply.queue", id: "none")
+                .notFound(field: "saved_reply.queue", id: "none")
             ),
             (
                 .put(SavedReply(name: "C", addTags: ["t"]), renaming: "A"),
-                .invalid(field: "reply.text", reason: "is required, because trigger t sends it")
+                .invalid(
+                    field: "saved_reply.text",
+                    reason: "is required, because trigger t sends it"
+                )
             ),
         ]
         for (command, refusal) in refusals {

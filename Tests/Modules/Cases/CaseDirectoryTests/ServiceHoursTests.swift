@@ -8,7 +8,7 @@ import Testing
 
 @testable import CaseDirectory
 
-/// Tests opening hours, from parsing their text to computing service level deadlines.
+/// Tests business hours, from parsing their text to computing service level deadlines.
 @Suite(.short) struct ServiceHoursTests {
     private static func hours(
         _ text: String,
