@@ -72,6 +72,12 @@ import Testing
                 check(text, has: "Authorization")
                 check(text, lacks: "sesame")
             }
+            let said = try await node.ctl(
+                "webhook set crm --header-value-file -",
+                input: "sesame\n"
+            )
+            check(said.text, lacks: "sesame")
+            check(try await sent(), is: "sesame")
             try await node.ctl("webhook set crm --header-name", "")
             #expect(try await sent() == nil)
         }

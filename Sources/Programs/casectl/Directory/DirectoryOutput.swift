@@ -86,8 +86,13 @@ extension Session {
         )
     }
 
-    /// An entry's fields. People get a queue's SLA in the words of `--sla-target`.
+    /// An entry's fields. People get a queue's SLA in the words of `--sla-target`. A webhook's
+    /// header value is masked.
     private func printed(_ entry: some JSONConvertible) -> JSONValue {
+        if var webhook = entry as? Webhook, !webhook.headerValue.isEmpty {
+            webhook.headerValue = "(hidden)"
+            return webhook.json
+        }
         guard format == .table, let queue = entry as? Queue else { return entry.json }
         let sla = JSONValue.Member(QueueRule.slaTargets.field, .string(queue[.slaTargets]))
         let members = queue.json.members.filter { $0.name != "no_sla" }
