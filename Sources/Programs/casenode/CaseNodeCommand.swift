@@ -24,7 +24,7 @@ struct CaseNodeCommand: AsyncParsableCommand {
 
             Each option can also be given as an environment variable (CASENODE_LISTEN_PORT) or in a \
             YAML or JSON file (listen-port: 7400); flags win over the environment, the environment \
-            over the file. Cluster-wide settings (reopen window, night, zone) are not here: see \
+            over the file. Cluster-wide settings (reopen-window, archive-time, time-zone) are not here: see \
             `casectl settings list`.
 
             Exit codes: 0 stopped as asked; 65 the data is damaged, or its disk was rolled back; \

@@ -17,7 +17,7 @@ struct RestoreCommand: AsyncParsableCommand {
         discussion: """
             Give it --data-directory and the other options, environment or --config with which the \
             node will run. Run it on one node: empty nodes with --peers then join it. The new \
-            cluster reads no mailbox, fires no timer and sends no mail until "casectl cluster \
+            cluster reads no mailbox, fires no timer and sends no email until "casectl cluster \
             open". The backup is only read.
 
             The rescue file names the backup, and has its keys. Arguments, and AWS_ACCESS_KEY_ID, \
@@ -42,7 +42,7 @@ struct RestoreCommand: AsyncParsableCommand {
     @Option(help: "A copy of a node's rescue.json.") var rescueFile: String?
     @Option(
         help:
-            "Restore all changes before this time: 2026-03-01T09:30:00Z, with the zone, or an age such as 2h. Default: the latest time in the backup."
+            "Restore all changes before this time: 2026-03-01T09:30:00Z, with the time zone, or an age such as 2h. Default: the latest time in the backup."
     ) var at: String?
     @Option(help: "The key with which the backup was encrypted.") var keyFile: String?
     @Option(
@@ -233,7 +233,7 @@ struct RestoreCommand: AsyncParsableCommand {
             throw ConfigurationError(
                 option: "at",
                 reason:
-                    "'\(at)' is not a time: write 2026-03-01T09:30:00Z, with the zone, or an age such as 2h"
+                    "'\(at)' is not a time: write 2026-03-01T09:30:00Z, with the time zone, or an age such as 2h"
             )
         }
         return stamp(date)
@@ -249,7 +249,7 @@ struct RecoverCommand: AsyncParsableCommand {
             Reads the node's options, environment and configuration file to find its data \
             directory (--data-directory). Run it on one node only: the former members can never rejoin with their \
             data. It needs as much free space as the data takes, and keeps the old data in the \
-            folder replaced-N. The new cluster reads no mailbox, fires no timer and sends no mail \
+            folder replaced-N. The new cluster reads no mailbox, fires no timer and sends no email \
             until "casectl cluster open".
 
             Exit codes: 0 done; 65 the data is damaged or incomplete; 78 the node is running, or \
@@ -310,7 +310,7 @@ extension RestoreReport {
                 : nil,
         ].compactMap { $0 }
         return [
-            "Mail in connected mailboxes is read again. Piped mail, chats, calls and work at the desk are not.",
+            "Emails in connected mailboxes are read again. Piped emails, chats, calls and work at the desk are not.",
             "", "Next:",
         ] + zip(1..., steps).map { "  \($0). \($1)" }
     }

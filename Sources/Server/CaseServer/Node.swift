@@ -31,7 +31,7 @@ package final class Node: Service, Sendable {
     /// contain only the name of a service or protobuf type.
     static let openRequestBytesMax = 4 << 10
     /// The memory limit in bytes for all client connections together; see `MemoryBudget`. It is
-    /// enough to receive several mails of the maximum size concurrently.
+    /// enough to receive several emails of the maximum size concurrently.
     static let connectionBytesMax = 256 << 20
 
     /// The address on which the node listens for clients.

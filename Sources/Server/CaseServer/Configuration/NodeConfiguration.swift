@@ -49,7 +49,7 @@ package struct NodeConfiguration: Equatable, Sendable {
     package var advertise = ""
     /// A file with the first admin's token. If empty, the bootstrapping node generates one.
     package var adminTokenPath = ""
-    /// A file with the mail relay's password or access token. It is read again for each mail.
+    /// A file with the email relay's password or access token. It is read again for each email.
     package var emailSecretPath = ""
     /// The number of shards in a new cluster. It cannot be changed later.
     package var shardCount = 16
@@ -228,7 +228,7 @@ extension NodeOption {
                 \.emailSecretPath,
                 """
                 a file with the password or access token of the user in the email-relay setting; \
-                read again for each mail
+                read again for each email
                 """
             ),
         ] + cluster + [

@@ -63,7 +63,7 @@ extension MetricSources {
         )
     }
 
-    /// Adds metrics for the unsent mails and waiting cases in the shards that this node leads.
+    /// Adds metrics for the unsent emails and waiting cases in the shards that this node leads.
     func addBacklog(to page: inout MetricPage) async {
         // If the read fails because the disk is stalled or all readers are busy, these metrics have
         // no samples and the rest is served. Their absence shows the failure.
@@ -86,7 +86,7 @@ extension MetricSources {
         ) { age(backlog?.cases[$0]?.oldest) }
         page.gauge(
             "casecluster_emails_waiting",
-            "Mails that have not left yet, in the shards that this node leads.",
+            "Emails that have not left yet, in the shards that this node leads.",
             Series(backlog)
         ) { $0.mails.count }
         page.gauge(

@@ -105,7 +105,7 @@ struct MetricSources: Sendable {
         )
         page.gauge(
             "casecluster_restored_not_open",
-            "1 while a restored cluster sends no mail and fires no timer; else 0.",
+            "1 while a restored cluster sends no email and fires no timer; else 0.",
             state.isOnHold ? 1 : 0
         )
     }

@@ -17,7 +17,7 @@ import Synchronization
 final class SearchIndexer: ShardListener {
     /// The time for which changes are gathered after a round, in milliseconds.
     private static let gatherMilliseconds: Int64 = 400
-    /// The longest sleep, after which the thread notices a deleted file or a new night.
+    /// The longest sleep, after which the thread notices a deleted file or a new archive run.
     private static let sleepMillisecondsMax: Int64 = 10_000
     private static let retryMilliseconds: Int64 = 2_000
     /// An index has a problem after this many failures in a row. One is repaired by a rebuild.

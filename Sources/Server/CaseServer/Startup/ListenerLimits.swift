@@ -16,7 +16,7 @@ struct DescriptorLimits: Equatable, Sendable {
     static let indexMax = 5
     /// Descriptors per event loop: its selector, timer and wake-up event.
     static let loopMax = 3
-    /// Descriptors reserved for log segments, peer links, outgoing mail, snapshot transfers and
+    /// Descriptors reserved for log segments, peer links, outgoing email, snapshot transfers and
     /// DNS lookups.
     static let othersMax = 128
     /// Descriptors reserved for probes and metrics, which are served before the stores are opened.

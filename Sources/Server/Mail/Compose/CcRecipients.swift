@@ -1,4 +1,4 @@
-/// Finds the To and Cc recipients of an incoming mail who should get copies of the help desk's
+/// Finds the To and Cc recipients of an incoming email who should get copies of the help desk's
 /// replies.
 enum CcRecipients {
     /// Returns the To and Cc addresses in order. Omits the sender and mailing lists.
@@ -21,7 +21,7 @@ enum CcRecipients {
         var seen: Set = [sender]
         return MailAddresses.mailboxes(of: ["to", "cc"], in: headers).compactMap { mailbox in
             guard let address = address(mailbox), seen.insert(address).inserted else { return nil }
-            // The help desk's own group stays, because it shows that the mail was no blind copy.
+            // The help desk's own group stays, because it shows that the email was no blind copy.
             let isList =
                 lists.contains(address) || names.contains(address.replacing("@", with: "."))
             return isList && !centre.forms.contains(address) ? nil : address

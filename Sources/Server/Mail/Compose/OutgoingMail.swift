@@ -1,9 +1,9 @@
 import CGMime
 import Primitives
 
-/// A mail to a customer, with its threading information. GMime serialises it.
+/// An email to a customer, with its threading information. GMime serialises it.
 package struct OutgoingMail: Equatable, Sendable {
-    /// A display name and a mail address.
+    /// A display name and an email address.
     package struct Mailbox: Hashable, Sendable {
         /// The display name. May be empty.
         package var name: String
@@ -20,7 +20,7 @@ package struct OutgoingMail: Equatable, Sendable {
     package var sender: Mailbox
     /// The To mailbox.
     package var recipient: Mailbox
-    /// The Cc addresses. Each receives the same text in a separate mail.
+    /// The Cc addresses. Each receives the same text in a separate email.
     package var copies: [String]
     /// The subject, as a single line.
     package var subject: String
@@ -29,15 +29,15 @@ package struct OutgoingMail: Equatable, Sendable {
     /// The Message-ID, which stays the same across retries. IDs in this type have no angle
     /// brackets.
     package var messageID: String
-    /// The IDs of earlier mails in the thread, oldest first. The last is also used for In-Reply-To.
+    /// The IDs of earlier emails in the thread, oldest first. The last is also used for In-Reply-To.
     package var references: [String]
-    /// The thread's ID, or empty. Every mail of the thread lists it first in References. It lets us
+    /// The thread's ID, or empty. Every email of the thread lists it first in References. It lets us
     /// match replies even if a relay replaces our Message-ID, because relays leave References
     /// unchanged.
     package var thread: String
-    /// The time at which the mail was written.
+    /// The time at which the email was written.
     package var date: Timestamp
-    /// Marks the mail as machine-generated, so that autoresponders do not reply to it (RFC 3834).
+    /// Marks the email as machine-generated, so that autoresponders do not reply to it (RFC 3834).
     package var isAutomatic: Bool
     /// An optional HTML version, sent together with the plain text.
     package var html: String?
@@ -88,11 +88,11 @@ package struct OutgoingMail: Equatable, Sendable {
         QuotePhrases.isReplySubject(subject) ? subject : "Re: \(subject)"
     }
 
-    /// A header that repeats the Message-ID. It identifies the mail in delivery reports if a relay
+    /// A header that repeats the Message-ID. It identifies the email in delivery reports if a relay
     /// has replaced the Message-ID.
     static let nameField = "X-Case-Mail"
 
-    /// The serialised mail, with CRLF line endings.
+    /// The serialised email, with CRLF line endings.
     package var bytes: [UInt8] {
         MIMEReader.initialize
         guard let message = g_mime_message_new(1) else {

@@ -1,4 +1,4 @@
-/// The phrases that mail programs put around quoted and forwarded mail, collected from their real
+/// The phrases that mail programs put around quoted and forwarded email, collected from their real
 /// output. Most lists have one language per line.
 enum QuotePhrases {
     /// The fields of a quoted header block.

@@ -1,7 +1,7 @@
 /// The words and adjacent word pairs of a text. Used to check whether two texts have the same
 /// content, in any language.
 struct TextFingerprint {
-    /// The number of leading bytes of each text to compare. It is generous, because a mail's HTML
+    /// The number of leading bytes of each text to compare. It is generous, because an email's HTML
     /// version may be longer than its plain text.
     private static let bytesMax = 64 * 1_024
 
@@ -56,7 +56,7 @@ struct TextFingerprint {
 
     private var pairs: [String] { zip(words, words.dropFirst()).map { "\($0) \($1)" } }
 
-    /// Whether the mail's HTML version (`page`) contains at least 95% of this plain text's words.
+    /// Whether the email's HTML version (`page`) contains at least 95% of this plain text's words.
     /// Ignores the markers that mail programs add to plain text for lists, images and links.
     func isContained(in page: TextFingerprint) -> Bool {
         let known = Set(page.words + ["image", "cid", "mailto", "png", "jpg"])
@@ -67,7 +67,7 @@ struct TextFingerprint {
         /// The plain text has the same content as the HTML.
         case same
         /// The plain text holds only part of the HTML version's content, or only a notice that the
-        /// mail is in HTML.
+        /// email is in HTML.
         case stub
         /// The plain text and the HTML each have content that the other lacks.
         case other

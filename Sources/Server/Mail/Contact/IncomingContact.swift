@@ -1,7 +1,7 @@
 import CaseModel
 import Primitives
 
-/// An incoming mail, chat or call, parsed from its raw bytes. The same bytes give an equal value on
+/// An incoming email, chat or call, parsed from its raw bytes. The same bytes give an equal value on
 /// every machine, in every locale and time zone.
 package struct IncomingContact: Equatable, Sendable {
     package enum Way: String, CaseIterable, Sendable {
@@ -18,30 +18,30 @@ package struct IncomingContact: Equatable, Sendable {
         case none
         /// A vacation notice, a receipt or another program's message.
         case autoReply
-        /// A delivery report for a sent mail. See `report`.
+        /// A delivery report for a sent email. See `report`.
         case bounce
     }
 
     package var channel: Way
-    /// Identifies the contact within its channel. For mail, it is the Message-ID without angle
+    /// Identifies the contact within its channel. For email, it is the Message-ID without angle
     /// brackets, or `sha256:` and the digest of the bytes if there is none. Chats and calls use
     /// `chat:` or `call:` and their ID. At most `IntakeLimits.keyBytesMax` bytes.
     package var externalKey: String
-    /// The person who contacted the help desk. For mail from a web form, this is the person named
+    /// The person who contacted the help desk. For email from a web form, this is the person named
     /// in the form. Anyone can type that name, so it does not authorize writing to the person's
-    /// existing cases. `origin` has the mail's actual sender.
+    /// existing cases. `origin` has the email's actual sender.
     package var sender: ContactSender
-    /// For mail only: the actual sender and how well they are authenticated.
+    /// For email only: the actual sender and how well they are authenticated.
     package var origin: MailOrigin?
     /// The destination addresses without duplicates, in order of precedence for choosing a queue.
     package var recipients: [ContactAddress]
-    /// For mail only: the To and Cc addresses, except the sender and mailing lists. The help desk's
+    /// For email only: the To and Cc addresses, except the sender and mailing lists. The help desk's
     /// own addresses and groups are still included.
     package var copies: [String] = []
     /// The subject, or the first line of the text if there is no subject. Always a single non-empty
     /// line.
     package var title: String
-    /// The new text, without a mail's quoted history. Never empty: it falls back to `defaultText`.
+    /// The new text, without an email's quoted history. Never empty: it falls back to `defaultText`.
     package var text: String
     /// The complete text, including quoted history. May be empty.
     package var fullText: String
@@ -49,7 +49,7 @@ package struct IncomingContact: Equatable, Sendable {
     package var sentAt: Timestamp?
     /// The IDs of earlier messages in the thread, oldest first, in the format of `externalKey`.
     package var references: [String]
-    /// The case ID found in the mail's subject or in the chat or call record. Its check character
+    /// The case ID found in the email's subject or in the chat or call record. Its check character
     /// is valid. The ID is only a hint and grants no access to the case.
     package var caseIDHint: CaseID?
     /// The case number in a call record. An email or a chat never has one: anybody can write those,
@@ -60,7 +60,7 @@ package struct IncomingContact: Equatable, Sendable {
     package var automatic: AutomaticKind
     /// A delivery report's content; nil for anything else.
     package var report: MailReport?
-    /// Whether an automatic reply is allowed. False for machine-written mail, list mail and mail
+    /// Whether an automatic reply is allowed. False for machine-written email, list email and email
     /// that opts out.
     package var allowsAutomaticAnswer: Bool
     /// The attachments, in their original order.
@@ -74,14 +74,14 @@ package struct IncomingContact: Equatable, Sendable {
     package var rawByteCount: Int
     /// The digest of the raw input.
     package var rawDigest: SHA256Digest
-    /// A mail's sanitized HTML body. Empty if the plain `text` is sufficient.
+    /// An email's sanitized HTML body. Empty if the plain `text` is sufficient.
     package var html = ""
     /// The contents of the attachments, keyed by digest.
     package var files: [SHA256Digest: [UInt8]] = [:]
     /// The time at which an email reached its mailbox, according to the mail server. The mailbox's
     /// reader sets it, because the raw bytes do not prove it.
     package var arrivedAt: Timestamp?
-    /// True if a card number was found only in the decoded text, so that the raw mail still has it.
+    /// True if a card number was found only in the decoded text, so that the raw email still has it.
     var hasCardInRaw = false
     /// True if a mailing list or group has passed the email on.
     package var isThroughList = false
@@ -95,7 +95,7 @@ package struct IncomingContact: Equatable, Sendable {
     }
 
     /// Whether `text` contains anything that the customer wrote or said. `text` is all or part of
-    /// this mail, chat or call. Automatic mail, chat lines written by staff and outbound calls do
+    /// this email, chat or call. Automatic email, chat lines written by staff and outbound calls do
     /// not count.
     package func hasCustomersWord(in text: String) -> Bool {
         switch channel {
@@ -112,7 +112,7 @@ package struct IncomingContact: Equatable, Sendable {
         return titles.first { !$0.isEmpty } ?? defaultText
     }
 
-    /// The placeholder for a mail, chat or call without text, because a case's message must not be
+    /// The placeholder for an email, chat or call without text, because a case's message must not be
     /// blank.
     package static let defaultText = "(no text)"
 }
@@ -155,7 +155,7 @@ extension IncomingContact {
     }
 }
 
-/// An address on any channel. It is normalised for comparison: mail addresses are lowercase, and
+/// An address on any channel. It is normalised for comparison: email addresses are lowercase, and
 /// phone numbers are in E.164 format.
 package struct ContactAddress: Hashable, Sendable {
     package enum Kind: String, CaseIterable, Sendable {
@@ -186,7 +186,7 @@ package struct ContactSender: Hashable, Sendable {
     /// The address that replies are sent to.
     package var address: ContactAddress
     /// True if the channel has verified the address, as for a signed-in chat visitor. Always false
-    /// for mail, because From can be forged.
+    /// for email, because From can be forged.
     package var isVerified: Bool
 
     package init(displayName: String, address: ContactAddress, isVerified: Bool) {

@@ -1,9 +1,9 @@
-/// The reason why an incoming mail, chat or call could not be parsed. All errors are permanent: the
+/// The reason why an incoming email, chat or call could not be parsed. All errors are permanent: the
 /// same bytes fail again on any node.
 package enum IntakeError: Error, Equatable, Sendable, CustomStringConvertible {
     /// The input exceeds its size limit, so the sender must reduce it. Both values are in bytes.
     case tooLarge(bytes: Int, limit: Int)
-    /// The mail has no usable address in From, Sender, Reply-To or Return-Path.
+    /// The email has no usable address in From, Sender, Reply-To or Return-Path.
     case noSender
     /// The input is not a JSON object.
     case notJSON
@@ -26,7 +26,7 @@ package enum IntakeError: Error, Equatable, Sendable, CustomStringConvertible {
     /// A human-readable message. It includes field names and sizes, but never content.
     package var description: String {
         switch self {
-        case .tooLarge(let bytes, let limit): "\(bytes) bytes; at most \(limit) are taken"
+        case .tooLarge(let bytes, let limit): "\(bytes) bytes; at most \(limit) are accepted"
         case .noSender: "no sender can be read in From, Sender, Reply-To or Return-Path"
         case .notJSON: "not a JSON object"
         case .missingField(let path): "\(path): missing"

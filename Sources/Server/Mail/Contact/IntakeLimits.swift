@@ -1,20 +1,20 @@
 import CaseModel
 
-/// The limits on incoming mails, chats and calls.
+/// The limits on incoming emails, chats and calls.
 ///
 /// The limits on text, title, name, key and attachments equal those of a case, so an accepted
 /// message can always be stored in a case.
 package enum IntakeLimits {
-    /// The maximum size of a raw mail in bytes. It allows 25 MiB of attachments, which take 34.3
+    /// The maximum size of a raw email in bytes. It allows 25 MiB of attachments, which take 34.3
     /// MiB in base64.
     package static let mailBytesMax = RequestLimits.mailBytesMax
     /// The maximum size of a chat or call record. 2,000 ordinary messages need a tenth of this.
     package static let recordBytesMax = RequestLimits.recordBytesMax
 
-    /// The maximum number of header fields read per mail. Long delivery paths produce a few
+    /// The maximum number of header fields read per email. Long delivery paths produce a few
     /// hundred.
     package static let headerFieldsMax = 1_000
-    /// The work that one mail may cause, in the units of `WorkBudget`: about a second. A mail that
+    /// The work that one email may cause, in the units of `WorkBudget`: about a second. An email that
     /// needs more is not read, and becomes a case with its raw text attached.
     static let workMax = 1_000_000_000
     /// The additional work allowed for each byte, so that large attachments fit.
@@ -31,10 +31,10 @@ package enum IntakeLimits {
     /// The maximum nesting depth of signed messages and Outlook envelopes. Each level needs another
     /// parsing pass.
     static let wrappingDepthMax = 4
-    /// The maximum number of attached mails whose text and files are taken out. Further ones stay
+    /// The maximum number of attached emails whose text and files are taken out. Further ones stay
     /// whole.
     static let attachedMailsMax = 10
-    /// The maximum number of MIME parts to parse. Further parts remain in the raw mail, and their
+    /// The maximum number of MIME parts to parse. Further parts remain in the raw email, and their
     /// number is recorded in `IncomingContact.details`.
     package static let partsMax = 256
     /// The maximum number of lines that look like MIME boundaries. A body with more is not parsed.
@@ -50,20 +50,20 @@ package enum IntakeLimits {
     /// The maximum number of plain text bytes to read. It exceeds `textBytesMax` because the text
     /// can shrink when blank lines are removed or a charset such as UTF-16 is converted to UTF-8.
     static let plainBytesMax = 4 * textBytesMax
-    /// The maximum number of HTML bytes to read across all parts of a mail. It is large because
+    /// The maximum number of HTML bytes to read across all parts of an email. It is large because
     /// some senders embed images.
     static let markupBytesMax = 8 * 1_024 * 1_024
-    /// The maximum number of consecutive empty lines in a mail's text.
+    /// The maximum number of consecutive empty lines in an email's text.
     package static let emptyLinesMax = 3
-    /// The maximum size of the beginning that is shown of a mail that is not read.
+    /// The maximum size of the beginning that is shown of an email that is not read.
     static let unreadTextBytesMax = 8 * 1_024
-    /// The maximum number of HTML tags to read per mail. Long newsletters have about 10,000.
+    /// The maximum number of HTML tags to read per email. Long newsletters have about 10,000.
     static let tagsMax = 200_000
     /// The maximum size of a title, in UTF-8 bytes.
     package static let titleBytesMax = 1_024
     /// The maximum size of a name, address or file name, in UTF-8 bytes.
     package static let nameBytesMax = 320
-    /// The maximum size in bytes of a Message-ID or other external key. It must fit on a mail
+    /// The maximum size in bytes of a Message-ID or other external key. It must fit on an email
     /// header line, which is limited to 998 bytes.
     package static let keyBytesMax = 900
     /// The maximum number of IDs kept from References and In-Reply-To. The first ID and the newest
@@ -82,9 +82,9 @@ package enum IntakeLimits {
     /// The maximum total size of the part headers that the MIME library parses. The library needs a
     /// few hundred bytes of memory per header parameter.
     static let partFieldsBytesMax = 512 * 1_024
-    /// The maximum number of colons in one header of a MIME part or attached mail. Each colon can
-    /// start an address group (`name: a, b;`), and real mail has only a few. If a header exceeds
-    /// the limit, the mail's body is not parsed.
+    /// The maximum number of colons in one header of a MIME part or attached email. Each colon can
+    /// start an address group (`name: a, b;`), and real email has only a few. If a header exceeds
+    /// the limit, the email's body is not parsed.
     static let partFieldColonsMax = 200
     /// The maximum number of attachments listed for one incoming message.
     package static let attachmentsMax = 256
@@ -100,7 +100,7 @@ package enum IntakeLimits {
     /// The maximum number of `>` marks before a quoted line when HTML is converted to text. Deeper
     /// quotes are shown at this depth.
     static let quoteDepthMax = 16
-    /// Quoted earlier mails are removed only from texts with at most this many lines. A longer
+    /// Quoted earlier emails are removed only from texts with at most this many lines. A longer
     /// text, such as a log, is kept whole.
     static let replyLinesMax = 20_000
     /// The maximum number of lines that an attribution ("On ... wrote:") may span.
@@ -108,7 +108,7 @@ package enum IntakeLimits {
 }
 
 extension IntakeLimits {
-    /// The most that all files of a mail may hold. Each attached mail is stored beside its own
+    /// The most that all files of an email may hold. Each attached email is stored beside its own
     /// attachments, so deep nesting would multiply the size on disk.
     static func fileBytesMax(ofMail bytes: Int) -> Int { 3 * bytes + (64 << 10) }
 }

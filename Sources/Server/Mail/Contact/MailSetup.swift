@@ -1,14 +1,14 @@
-/// The help desk's own mail setup, as configured by admins. It is needed to determine a mail's real
+/// The help desk's own email setup, as configured by admins. It is needed to determine an email's real
 /// sender.
 package struct MailSetup: Equatable, Sendable {
     /// The names that the help desk's mail server uses in Authentication-Results.
     let servers: Set<String>
     /// The help desk's domains. Their subdomains also match.
     let domains: Set<String>
-    /// The addresses of external web forms and mailing lists that send mail on behalf of other
+    /// The addresses of external web forms and mailing lists that send email on behalf of other
     /// people.
     let forms: Set<String>
-    /// Whether payment card numbers are masked before anything is read from a mail.
+    /// Whether payment card numbers are masked before anything is read from an email.
     package var masksCardNumbers = false
 
     /// All names and addresses must be lowercase. Pass an empty array for a setting that is not
@@ -19,7 +19,7 @@ package struct MailSetup: Equatable, Sendable {
         self.forms = Set(forms)
     }
 
-    /// Whether `address` sends mail on behalf of another person, who is named in Reply-To.
+    /// Whether `address` sends email on behalf of another person, who is named in Reply-To.
     func writesForOthers(_ address: String) -> Bool {
         forms.contains(address) || isOwnDomain(of: address)
     }
@@ -31,15 +31,15 @@ package struct MailSetup: Equatable, Sendable {
     }
 }
 
-/// A mail's claimed sender, and how well that claim is authenticated.
+/// An email's claimed sender, and how well that claim is authenticated.
 package struct MailOrigin: Equatable, Sendable {
     /// Whether the From address is genuine, according to the help desk's own mail server.
     package enum Proof: String, CaseIterable, Sendable {
-        /// The server verified that the mail came from the domain of the From address.
+        /// The server verified that the email came from the domain of the From address.
         case proved
         /// The server gave no verdict.
         case unknown
-        /// The mail failed the sender domain's authentication checks.
+        /// The email failed the sender domain's authentication checks.
         case forged
     }
 
@@ -51,9 +51,9 @@ package struct MailOrigin: Equatable, Sendable {
     package var answersTo: String
     /// True if `from` is an address of the help desk itself. Intake sets it.
     package var isOwnAddress = false
-    /// The sender of the mail that a colleague forwards in this one. Intake sets it.
+    /// The sender of the email that a colleague forwards in this one. Intake sets it.
     package var forwarded: ForwardedSender?
-    /// The people in To of a colleague's mail. Empty for any other sender.
+    /// The people in To of a colleague's email. Empty for any other sender.
     package var addressees: [ContactSender] = []
     /// The person to whom a colleague writes with the help desk in Cc. Intake sets it.
     package var outsider: ContactSender?

@@ -1,7 +1,7 @@
 import CaseModel
 import Primitives
 
-/// Sanitizes a mail's HTML so that it can be embedded in a page.
+/// Sanitizes an email's HTML so that it can be embedded in a page.
 ///
 /// Allowed tags are written anew instead of being copied with their attributes, and all text is
 /// escaped. Styles are reduced to a `TextStyle`, so text that they hid becomes visible.
@@ -9,7 +9,7 @@ import Primitives
 /// The output follows HTML's nesting rules. With invalid nesting, a browser would close an element
 /// early, and that element's end tag could then close part of the surrounding page.
 final class CleanHTML {
-    /// One of the consecutive parts of a mail's body.
+    /// One of the consecutive parts of an email's body.
     enum Piece {
         case html(String)
         case plain(String)
@@ -131,7 +131,7 @@ final class CleanHTML {
     }
 
     /// Returns the sanitized HTML, or nil if the plain text should be shown instead. That happens
-    /// if the mail has no formatting, or is too long or too expensive to lay out. It also happens
+    /// if the email has no formatting, or is too long or too expensive to lay out. It also happens
     /// if the quoted history is not collapsed, and the formatting is only decoration.
     func finish(showsHistory: Bool) -> String? {
         endQuotation()
@@ -448,7 +448,7 @@ final class CleanHTML {
 
     /// Whether the byte belongs to a letter or digit. All non-ASCII bytes count, except those of a
     /// no-break space (0xC2, 0xA0). That character must be treated like the ordinary space that
-    /// replaces it in the mail's plain text.
+    /// replaces it in the email's plain text.
     private static func isLetter(_ byte: UInt8) -> Bool {
         ASCII.isLetter(byte) || ASCII.isDigit(byte) || byte >= 0x80 && byte != 0xC2 && byte != 0xA0
     }

@@ -4,7 +4,7 @@ import Primitives
 /// show their target. Runs in linear time on any input and stops at the text size limit.
 ///
 /// A browser's parser is not used. Its repair of bad nesting is not needed for plain text, and it
-/// would be a large attack surface for untrusted mail.
+/// would be a large attack surface for untrusted email.
 struct HTMLText {
     /// Returns the text of `html`. Decrements `tagsLeft` for each tag and stops when it reaches
     /// zero.
@@ -24,7 +24,7 @@ struct HTMLText {
         tagsLeft = reader.tagsLeft
     }
 
-    /// The number of leading bytes of an HTML page or mail body to search for a charset
+    /// The number of leading bytes of an HTML page or email body to search for a charset
     /// declaration.
     static let headBytesMax = 2_048
 

@@ -1,15 +1,15 @@
 import CaseModel
 import Primitives
 
-/// Parses a raw mail (RFC 5322, including nonconforming mail) into an `IncomingContact`.
+/// Parses a raw email (RFC 5322, including nonconforming email) into an `IncomingContact`.
 ///
-/// Any mail with a readable sender is accepted, and malformed content is parsed as far as possible.
+/// Any email with a readable sender is accepted, and malformed content is parsed as far as possible.
 /// Parsing is pure and thread-safe.
 package enum MailParser {
-    /// Parses one mail.
+    /// Parses one email.
     ///
     /// - Parameters:
-    ///   - bytes: the raw mail with LF or CRLF line endings, at most `IntakeLimits.mailBytesMax`.
+    ///   - bytes: the raw email with LF or CRLF line endings, at most `IntakeLimits.mailBytesMax`.
     ///   - centre: the trusted mail servers, and the forms that send on behalf of others.
     /// - Returns: the contact. The same input always gives the same result.
     /// - Throws: `.tooLarge` or `.noSender`. Retrying the same bytes fails again.
@@ -20,7 +20,7 @@ package enum MailParser {
         try parseAndBlank(bytes, centre: centre).contact
     }
 
-    /// Returns the contact, and the mail with our tokens overwritten. Everything in the contact
+    /// Returns the contact, and the email with our tokens overwritten. Everything in the contact
     /// except its key and digest comes from those bytes. Card numbers are masked before the digest.
     private static func parseAndBlank(
         _ bytes: [UInt8],
@@ -45,7 +45,7 @@ package enum MailParser {
         return (contact, contact.hasCardInRaw ? [] : mail.bytes)
     }
 
-    /// A mail with its card numbers masked and our tokens overwritten.
+    /// An email with its card numbers masked and our tokens overwritten.
     private struct PreparedMail {
         let bytes: [UInt8]
         let digest: SHA256Digest
@@ -60,7 +60,7 @@ package enum MailParser {
         }
     }
 
-    /// Returns nil if the mail has no sender. Without `readsBody`, the raw text becomes an
+    /// Returns nil if the email has no sender. Without `readsBody`, the raw text becomes an
     /// attachment. Any step may have been skipped once the budget is spent.
     private static func contact(
         of mail: PreparedMail,
@@ -82,7 +82,7 @@ package enum MailParser {
         let recipients = recipients(in: headers)
         let returned = recipients.compactMap { OutboundMessageID.messageID(in: $0.value) }
         if structure.isOpaque { structure.root = unread(mail, body: content) }
-        // An unread mail has little to read, and must be shown even if its header spent the budget.
+        // An unread email has little to read, and must be shown even if its header spent the budget.
         var body =
             structure.isOpaque
             ? WorkBudget.limiting(to: .max) { BodyText(structure.root) } : BodyText(structure.root)
@@ -95,7 +95,7 @@ package enum MailParser {
         )
         // Require a sender, except for delivery reports, which sometimes have none.
         guard let from = sender ?? report.map({ _ in .mailSystem }) else { return nil }
-        // The mail inside a delivery report is our own.
+        // The email inside a delivery report is our own.
         if report == nil { body.openAttachedMails() }
         let automatic =
             report == nil ? AutomaticMail.kind(of: headers, body: structure.root) : .bounce
@@ -140,7 +140,7 @@ package enum MailParser {
         let reply = ReplyText.newPart(
             of: fullText,
             isReply: isReply,
-            // Treat mail from a web form as forwarded mail, so that its text is kept whole.
+            // Treat email from a web form as forwarded email, so that its text is kept whole.
             // Otherwise the form's fields could be mistaken for quoted headers and removed.
             isForward: !isReply && from.isOnBehalf
                 || QuotePhrases.isForwardSubject(title, text: fullText)
@@ -200,7 +200,7 @@ package enum MailParser {
         return contact
     }
 
-    /// Returns what is shown of a mail that is too expensive to read: a notice, the beginning of its
+    /// Returns what is shown of an email that is too expensive to read: a notice, the beginning of its
     /// body, and all of it as a file.
     private static func unread(_ mail: PreparedMail, body: ArraySlice<UInt8>) -> MIMENode {
         guard mail.isMasked else {
@@ -214,15 +214,15 @@ package enum MailParser {
         return .multipart(subtype: "mixed", reportType: nil, [.leaf(text), .leaf(file)])
     }
 
-    /// Parses one mail and prepares it for storage: our tokens are overwritten, and if the mail is
+    /// Parses one email and prepares it for storage: our tokens are overwritten, and if the email is
     /// too large, the contents of its largest attachments are dropped. The contact has all of them
-    /// in `files`, and its `left-out` detail names those that the raw mail lacks.
+    /// in `files`, and its `left-out` detail names those that the raw email lacks.
     ///
     /// - Parameters:
     ///   - bytes: see `parse(_:centre:)`.
     ///   - centre: see `parse(_:centre:)`.
     ///   - keptBytesMax: the maximum size of `kept`.
-    /// - Returns: the contact parsed from the complete mail, and the bytes to store.
+    /// - Returns: the contact parsed from the complete email, and the bytes to store.
     /// - Throws: the same errors as `parse(_:centre:)`.
     package static func parse(
         _ bytes: [UInt8],
@@ -241,7 +241,7 @@ package enum MailParser {
             ContactDetail(
                 name: "left-out",
                 value: TextHygiene.line(
-                    names.isEmpty ? "the end of the mail" : names.joined(separator: ", "),
+                    names.isEmpty ? "the end of the email" : names.joined(separator: ", "),
                     bytesMax: IntakeLimits.titleBytesMax
                 )
             )
@@ -274,7 +274,7 @@ package enum MailParser {
         return recipients
     }
 
-    /// Describes any content that was skipped because of a limit. The raw mail stored with the case
+    /// Describes any content that was skipped because of a limit. The raw email stored with the case
     /// still contains it.
     private static func details(
         _ headers: HeaderBlock,

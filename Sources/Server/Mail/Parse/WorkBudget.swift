@@ -1,7 +1,7 @@
-/// Limits the work that one mail may cause.
+/// Limits the work that one email may cause.
 ///
 /// Each expensive step pays before it runs, and is skipped if the budget is spent. Prices depend
-/// only on the bytes, never on a clock, so every node reads the same mail the same way. A unit is
+/// only on the bytes, never on a clock, so every node reads the same email the same way. A unit is
 /// about a nanosecond of an optimised build in the step's worst case; `Deploy/Scripts/fuzz costs` checks it.
 ///
 /// `@unchecked Sendable`: only the thread that called `limiting` can reach its budget.

@@ -1,12 +1,12 @@
 import CaseModel
 import Primitives
 
-/// Extracts the content of a delivery report. The status fields and the returned mail may be
+/// Extracts the content of a delivery report. The status fields and the returned email may be
 /// separate MIME parts, or they may be inline text that is indented, quoted or wrapped.
 struct ReportContent {
-    /// The report's status fields and the headers of returned mails.
+    /// The report's status fields and the headers of returned emails.
     private var headers: [HeaderBlock] = []
-    /// The lines of the report's own text, above the returned mail.
+    /// The lines of the report's own text, above the returned email.
     private var words: [Substring] = []
     /// The report's subject and text, in lowercase.
     private var lowered = ""
@@ -14,18 +14,18 @@ struct ReportContent {
     private var isComplaint = false
     private var bytesLeft = 1_024 * 1_024
 
-    /// The number of bytes searched in each part. The start is enough, because a returned mail
+    /// The number of bytes searched in each part. The start is enough, because a returned email
     /// begins with its headers.
     private static let partBytesMax = 128 * 1_024
     /// The maximum number of header blocks to read. Some mail servers put several copies of the
-    /// bounced mail into one report.
+    /// bounced email into one report.
     private static let headersMax = 16
 
     init(_ root: MIMENode, text: String, subject: String, body: ArraySlice<UInt8>) {
         read(text, isText: true)
         lowered = words.joined(separator: "\n").lowercased()
         walk(root)
-        // Search the raw body too. Some systems write the bounced mail's headers where the MIME
+        // Search the raw body too. Some systems write the bounced email's headers where the MIME
         // part's own headers should be.
         if !returnsMail { read(body) }
         if !TextHygiene.isBlank(lowered) { lowered += "\n\(subject)" }
@@ -53,8 +53,8 @@ struct ReportContent {
     private mutating func returns(_ mail: [UInt8]) {
         returnsMail = true
         keep(Array(mail.prefix(Self.partBytesMax)))
-        // Scan the attached mail's body too. That mail may be another delivery report, which in
-        // turn contains the mail that bounced.
+        // Scan the attached email's body too. That email may be another delivery report, which in
+        // turn contains the email that bounced.
         if let header = headers.last { read(mail[min(header.bodyStart, mail.count)...]) }
     }
 
@@ -113,8 +113,8 @@ struct ReportContent {
         if !header.isEmpty { keep(header) }
     }
 
-    /// Header fields whose presence in a mail's text indicates a bounce. A mail server includes
-    /// them when it returns a mail, but a person who quotes a mail does not.
+    /// Header fields whose presence in an email's text indicates a bounce. A mail server includes
+    /// them when it returns an email, but a person who quotes an email does not.
     private static let mailFields: Set<String> = [
         "received", "return-path", "message-id", "delivered-to", "dkim-signature", "mime-version",
     ]
@@ -135,7 +135,7 @@ struct ReportContent {
         fields(name).map { TextHygiene.line(String(decoding: $0, as: UTF8.self), bytesMax: 1_024) }
     }
 
-    /// Whether the content has technical evidence of a report, such as a returned mail or status
+    /// Whether the content has technical evidence of a report, such as a returned email or status
     /// codes.
     var hasEvidence: Bool {
         returnsMail || isComplaint || !fields("action").isEmpty || event != nil
@@ -152,7 +152,7 @@ struct ReportContent {
                 .contains { OutboundMessageID(messageID: $0) != nil }
     }
 
-    /// The Message-IDs of our own mails that appear in the report's text.
+    /// The Message-IDs of our own emails that appear in the report's text.
     var mailsOfOurs: [String] {
         tokens.filter { $0.contains("@") && OutboundMessageID(messageID: $0) != nil }
     }
@@ -170,7 +170,7 @@ struct ReportContent {
     }
 
     /// The addresses that this delivery report may be about. Addresses in the status fields come
-    /// first, then addresses in the text, then the recipients of the bounced mail.
+    /// first, then addresses in the text, then the recipients of the bounced email.
     var recipients: [String] {
         // These fields have the form `rfc822; ann@example.com`.
         let named = (texts("final-recipient") + texts("original-recipient"))
@@ -227,7 +227,7 @@ struct ReportContent {
         line.split { !$0.isNumber }.contains { $0.count == 3 && "45".contains($0.prefix(1)) }
     }
 
-    /// Phrases that identify a bounce even if it has no status code and no copy of the failed mail.
+    /// Phrases that identify a bounce even if it has no status code and no copy of the failed email.
     /// "Can not be reached" is omitted because out-of-office replies use it.
     private static let failures = [
         "undeliverable", "not be delivered", "unable to deliver", "did not reach", "delivery fail",

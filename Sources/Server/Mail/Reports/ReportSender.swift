@@ -1,18 +1,18 @@
-/// Classifies a mail's sender by headers and structure, to decide whether the mail is a delivery
+/// Classifies an email's sender by headers and structure, to decide whether the email is a delivery
 /// report.
 enum ReportSender {
     /// The address or format is used only by mail systems.
     case mailSystem
-    /// The sender is a program, but not necessarily a mail server. The mail's content decides
+    /// The sender is a program, but not necessarily a mail server. The email's content decides
     /// whether it is a delivery report.
     case nobody
-    /// The sender, such as a postmaster, could be a person or a mail system. The mail counts as a
-    /// delivery report only if it contains evidence such as status codes or a returned mail.
+    /// The sender, such as a postmaster, could be a person or a mail system. The email counts as a
+    /// delivery report only if it contains evidence such as status codes or a returned email.
     case office
     case person
 
-    /// Classifies the sender. `comesBack` is true if the mail was sent to the Return-Path address
-    /// of one of our mails, which is used only for bounces.
+    /// Classifies the sender. `comesBack` is true if the email was sent to the Return-Path address
+    /// of one of our emails, which is used only for bounces.
     init(_ headers: HeaderBlock, _ root: MIMENode, comesBack: Bool) {
         if case .multipart("report", let type, _) = root {
             // Read receipts also use `multipart/report`, but they are not delivery reports.
@@ -36,7 +36,7 @@ enum ReportSender {
             self = .nobody
         } else {
             // An empty Return-Path does not prove a bounce, because out-of-office replies have one
-            // too. If there is a Reply-To header, a web form probably sent the mail for a person.
+            // too. If there is a Reply-To header, a web form probably sent the email for a person.
             let isUnsure = isNullPath || isOffice
             self = isUnsure && headers.first("reply-to") == nil ? .office : .person
         }

@@ -19,9 +19,9 @@ struct BodyText {
         }
     }
 
-    /// The mail's own text.
+    /// The email's own text.
     private(set) var text = ""
-    /// The texts of attached mails, once `openAttachedMails` has run.
+    /// The texts of attached emails, once `openAttachedMails` has run.
     private(set) var attachedText = ""
     private(set) var attachments: [MailAttachment] = []
     /// The attachments' bytes, by digest.
@@ -47,7 +47,7 @@ struct BodyText {
         (text, pieces) = (content.text, content.pieces)
     }
 
-    /// Reads the attached mails, so that staff need only a browser for their texts and files.
+    /// Reads the attached emails, so that staff need only a browser for their texts and files.
     mutating func openAttachedMails() {
         var opened: [Content] = []
         while opened.count < min(attachedMails.count, IntakeLimits.attachedMailsMax) {
@@ -65,7 +65,7 @@ struct BodyText {
             let head = (["---------- Forwarded message ----------"] + fields).joined(
                 separator: "\n"
             )
-            // Outlook names the first picture of every mail alike, so each mail has its own names.
+            // Outlook names the first picture of every email alike, so each email has its own names.
             references = [:]
             let root = MIMEReader.read(headers: headers, body: mail[headers.bodyStart...]).root
             let content = message(of: root)
@@ -201,7 +201,7 @@ struct BodyText {
             case .other: break
             }
         }
-        // If the mail has text beside the invitation, keep only the invitation's first paragraph.
+        // If the email has text beside the invitation, keep only the invitation's first paragraph.
         // The rest is its description, which repeats the text.
         let end = chosen.text.isEmpty ? nil : invitation.firstRange(of: "\n\n")?.lowerBound
         let facts = String(invitation[..<(end ?? invitation.endIndex)])
@@ -249,7 +249,7 @@ struct BodyText {
         return attachments.count - 1
     }
 
-    /// Attaches a file whose encoding hid it from the search for secrets in the raw mail.
+    /// Attaches a file whose encoding hid it from the search for secrets in the raw email.
     private mutating func attachUnwrapped(_ given: MIMELeaf) {
         guard WorkBudget.pay(.scannedByte, times: given.content.count / 4) else { return }
         var leaf = given

@@ -1,6 +1,6 @@
-/// The sender and subject of a mail that is forwarded inside another one.
+/// The sender and subject of an email that is forwarded inside another one.
 package struct ForwardedSender: Equatable, Sendable {
-    /// The number of bytes that are searched. A forwarded mail begins below a short remark.
+    /// The number of bytes that are searched. A forwarded email begins below a short remark.
     private static let searchedBytesMax = 32 << 10
     /// The length of the longest line that can be a header field, in bytes.
     private static let lineBytesMax = 600
@@ -14,7 +14,7 @@ package struct ForwardedSender: Equatable, Sendable {
     package var subject: String
 
     /// Finds the first quoted header block whose sender is not in the help desk's domains. Returns
-    /// nil if there is none, or if neither `subject` nor `text` says that the mail is a forward.
+    /// nil if there is none, or if neither `subject` nor `text` says that the email is a forward.
     package init?(subject: String, text: String, centre: MailSetup) {
         let lines = text.utf8.prefix(Self.searchedBytesMax).split(separator: UInt8(ascii: "\n"))
             .filter { $0.count <= Self.lineBytesMax }

@@ -21,7 +21,7 @@ package enum LinkSecrets {
         return String(decoding: output + bytes[position...], as: UTF8.self)
     }
 
-    /// Returns a raw mail or a file with each secret overwritten, also inside base64.
+    /// Returns a raw email or a file with each secret overwritten, also inside base64.
     package static func overwritten(_ bytes: [UInt8]) -> [UInt8] {
         var bytes = bytes
         Base64Runs.overwriteSecrets(in: &bytes)

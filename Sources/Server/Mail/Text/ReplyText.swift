@@ -8,10 +8,10 @@ enum ReplyText {
     /// Returns `text` without its quoted history.
     ///
     /// - Parameters:
-    ///   - text: the mail's full text, with `\n` line endings.
-    ///   - isReply: true if the mail is a reply. Lines with `>` then count as quotes even without
+    ///   - text: the email's full text, with `\n` line endings.
+    ///   - isReply: true if the email is a reply. Lines with `>` then count as quotes even without
     ///     an attribution.
-    ///   - isForward: true if the mail is a forward. Nothing is removed, because the forwarded text
+    ///   - isForward: true if the email is a forward. Nothing is removed, because the forwarded text
     ///     is the content.
     /// - Returns: the new part. Returns all of `text` if nothing would remain, if replies appear
     ///   between the quotes, or if the new part refers to text below it.
@@ -29,7 +29,7 @@ enum ReplyText {
         var index = 0
         while index < lines.count {
             if History.isForwarded(lines[index]) {
-                // A forwarded mail is content, so keep all remaining lines.
+                // A forwarded email is content, so keep all remaining lines.
                 kept.append(contentsOf: lines[index...])
                 break
             }
@@ -45,7 +45,7 @@ enum ReplyText {
             let end =
                 lines[index...].firstIndex { !isQuoted($0) && !TextHygiene.isBlank($0) }
                 ?? lines.count
-            // Keep the quote if it is really a forwarded mail. Apple Mail formats forwarded mail as
+            // Keep the quote if it is really a forwarded email. Apple Mail formats forwarded email as
             // a quote.
             let firstWords = lines[index..<end].lazy.map { $0.drop { $0 == ">" || $0 == " " } }
                 .first { !TextHygiene.isBlank($0) }
@@ -78,7 +78,7 @@ enum ReplyText {
             kept.removeLast()
         }
         let reply = TextHygiene.multiline(kept.joined(separator: "\n"))
-        // Do not remove the quoted mail if the text outside it is blank, refers to the quote, or is
+        // Do not remove the quoted email if the text outside it is blank, refers to the quote, or is
         // only a signature such as "Sent from my phone". The sender probably typed their answer
         // inside the quote.
         let isRest = TextHygiene.isBlank(reply) || QuotePhrases.isDevice(reply)
@@ -112,7 +112,7 @@ enum ReplyText {
     }
 }
 
-/// Detects the lines that start a quoted earlier mail. All text below such a line counts as quoted,
+/// Detects the lines that start a quoted earlier email. All text below such a line counts as quoted,
 /// even without `>` marks.
 enum History {
     static func begins(at index: Int, in lines: [Substring]) -> Bool {
@@ -122,7 +122,7 @@ enum History {
         guard isHeaderBlock(at: index, in: lines) || Attribution.begins(at: index, in: lines) else {
             return false
         }
-        // Keep a mail that the sender pasted on purpose, after an introduction such as "This is
+        // Keep an email that the sender pasted on purpose, after an introduction such as "This is
         // what the bank wrote:".
         let lead = lines[..<index].last { !TextHygiene.isBlank($0) }
         return lead.map { QuotePhrases.endsWithColon($0) && $0.split(separator: " ").count > 2 }
@@ -168,11 +168,11 @@ enum History {
         "-_=*: ：\u{A0}\u{2010}\u{2013}\u{2014}".contains(character)
     }
 
-    /// Whether the headers of a quoted mail start at `index`. They must include From, and at least
+    /// Whether the headers of a quoted email start at `index`. They must include From, and at least
     /// two of Date, To and Subject, in any order.
     ///
     /// A travel itinerary also has From, To and Date. To exclude it, the block must also have a
-    /// subject, a mail address, or a horizontal rule above it.
+    /// subject, an email address, or a horizontal rule above it.
     private static func isHeaderBlock(at index: Int, in lines: [Substring]) -> Bool {
         guard QuotePhrases.field(of: lines[index]) != nil else { return false }
         let block = lines[index...].prefix(9)

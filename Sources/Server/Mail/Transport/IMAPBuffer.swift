@@ -41,7 +41,7 @@ struct IMAPBuffer {
             defer { (start, searched) = (end, end) }
             return Array(bytes[start..<end])
         }
-        // Hand over the storage and copy only the rest, so that a large mail is not in memory twice.
+        // Hand over the storage and copy only the rest, so that a large email is not in memory twice.
         var literal = Array(bytes[end...])
         swap(&literal, &bytes)
         literal.removeSubrange(end...)

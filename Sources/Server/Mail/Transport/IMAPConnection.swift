@@ -18,10 +18,10 @@ package final class IMAPConnection: @unchecked Sendable {
 
     /// How long the server may stay silent during a command.
     private static let timeout = Duration.seconds(60)
-    /// The timeout for a whole response. It is enough to download the largest allowed mail at 0.5
+    /// The timeout for a whole response. It is enough to download the largest allowed email at 0.5
     /// Mbit/s.
     private static let responseTimeMax = Duration.seconds(600)
-    /// The maximum size of a response in bytes. It fits the largest allowed mail, or a list of four
+    /// The maximum size of a response in bytes. It fits the largest allowed email, or a list of four
     /// million message UIDs.
     private static let responseBytesMax = IntakeLimits.mailBytesMax + (1 << 20)
     private static let readBytes = 64 << 10
@@ -44,7 +44,7 @@ package final class IMAPConnection: @unchecked Sendable {
     /// True if the last response was a continuation request.
     private var isAwaitingMore = false
     private var budget = (bytes: 0, deadline: ContinuousClock.now)
-    /// True if the server has reported new mail since the last search.
+    /// True if the server has reported new email since the last search.
     private var hasNewMail = false
 
     package init(
@@ -119,7 +119,7 @@ package final class IMAPConnection: @unchecked Sendable {
         return try uids(matching: criteria)
     }
 
-    /// Searches without forgetting that the server has announced new mail.
+    /// Searches without forgetting that the server has announced new email.
     func uids(matching criteria: String) throws -> [UInt32] {
         try run("UID SEARCH \(criteria)").lines.filter { $0.hasPrefix("* SEARCH") }.flatMap {
             $0.utf8.split(separator: 32).compactMap { UInt32(Substring($0)) }

@@ -28,7 +28,7 @@ package enum IMAPFolder: Hashable, Sendable, CustomStringConvertible {
     /// Holds the emails that are in a case.
     package static let cases = own("Cases")
     /// Holds the emails that could not become a case.
-    package static let refused = own("Refused")
+    package static let refused = own("Rejected")
 
     package var description: String {
         switch self {
@@ -96,7 +96,7 @@ extension IMAPConnection {
     ///
     /// A server may copy a message and then keep the original, with or without an error. `copied`
     /// therefore collects the UIDs that have reached `folder`, and they are never copied again.
-    /// A plain EXPUNGE is never sent: it would also destroy mail that a person marked as deleted.
+    /// A plain EXPUNGE is never sent: it would also destroy email that a person marked as deleted.
     /// - Throws: `Refusal` if a message is still there.
     package func move(_ uids: [UInt32], to folder: IMAPFolder, copied: inout Set<UInt32>) throws {
         let fresh = uids.filter { !copied.contains($0) }

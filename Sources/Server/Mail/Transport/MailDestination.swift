@@ -1,6 +1,6 @@
 /// Takes over outgoing mail: an SMTP server, or a directory.
 package protocol MailDestination: Sendable {
-    /// Hands a mail over, and blocks the thread until the outcome is known. `sender` and
+    /// Hands an email over, and blocks the thread until the outcome is known. `sender` and
     /// `recipient` are the envelope: the first gets bounces and may be empty, and the second differs
     /// from the To header in a Cc copy.
     func send(_ mail: OutgoingMail, from sender: String, to recipient: String) -> MailRelay.Outcome

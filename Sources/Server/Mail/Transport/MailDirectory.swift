@@ -1,14 +1,14 @@
 import Glibc
 import Primitives
 
-/// A directory that gets each outgoing mail as an `.eml` file, in place of an SMTP server.
+/// A directory that gets each outgoing email as an `.eml` file, in place of an SMTP server.
 ///
 /// A file appears whole, is durable when `send` returns, and is readable only by this user. Its
-/// name is the time at which the mail was written and a hash of Message-ID and recipient. So names
+/// name is the time at which the email was written and a hash of Message-ID and recipient. So names
 /// sort by time, a retry replaces its file, and no customer chooses a name.
 package struct MailDirectory: MailDestination {
     /// The number of entries that are checked for other programs' files. The limit keeps sending
-    /// fast in a directory with many mails.
+    /// fast in a directory with many emails.
     private static let entriesCheckedMax = 100
 
     private let path: String
@@ -58,7 +58,7 @@ package struct MailDirectory: MailDestination {
     }
 
     /// Refuses a directory that is in other use, such as `/etc/logrotate.d` or the node's own log:
-    /// a program there might read a mail as its input.
+    /// a program there might read an email as its input.
     private func requireOnlyMail(in directory: OpaquePointer) throws(MailServerError) {
         for _ in 0..<Self.entriesCheckedMax {
             // An entry ends with its name's last byte, so the whole of `d_name` must not be read.

@@ -2,30 +2,30 @@ import CCurl
 import Curl
 import Glibc
 
-/// The SMTP relay for all outgoing mail, accessed through libcurl.
+/// The SMTP relay for all outgoing email, accessed through libcurl.
 ///
 /// With a user name or `smtps://`, the relay must offer TLS with a certificate that the system
-/// trusts. With `smtp://` and no user name, TLS is used only if offered, as is usual between mail
+/// trusts. With `smtp://` and no user name, TLS is used only if offered, as is usual between email
 /// servers.
 package struct MailRelay: Sendable {
-    /// The result of an attempt to send a mail.
+    /// The result of an attempt to send an email.
     package enum Outcome: Equatable, Sendable {
-        /// The relay accepted the mail and is now responsible for delivering it.
+        /// The relay accepted the email and is now responsible for delivering it.
         case taken
-        /// The relay rejected this mail permanently, with the given response.
+        /// The relay rejected this email permanently, with the given response.
         case refused(String)
-        /// The relay rejected this mail temporarily, with the given response. Retry later.
+        /// The relay rejected this email temporarily, with the given response. Retry later.
         case postponed(String)
-        /// The relay is unreachable or currently accepts no mail, for the given reason. Retry
+        /// The relay is unreachable or currently accepts no email, for the given reason. Retry
         /// later.
         case unavailable(String)
         /// The relay refused the sign-in, for the given reason. Retry only after minutes.
         case denied(String)
     }
 
-    /// The timeout for sending one mail, in seconds.
+    /// The timeout for sending one email, in seconds.
     ///
-    /// The send timeout is a trade-off. If it is too short, a slow relay may accept the mail after
+    /// The send timeout is a trade-off. If it is too short, a slow relay may accept the email after
     /// we give up, and our retry sends a duplicate. RFC 5321, 4.5.3.2.6, therefore suggests ten
     /// minutes. But if the sending node crashes, the retry is delayed by the whole timeout, so we
     /// use less.
@@ -63,7 +63,7 @@ package struct MailRelay: Sendable {
         }
     }
 
-    /// Sends a mail and blocks the thread until the relay responds, for at most `secondsMax`.
+    /// Sends an email and blocks the thread until the relay responds, for at most `secondsMax`.
     /// - Parameters:
     ///   - mail: the raw mail, with CRLF line endings.
     ///   - sender: the envelope sender, which receives bounces. May be empty.
@@ -132,19 +132,19 @@ package struct MailRelay: Sendable {
         account.signIn(handle)
     }
 
-    /// Classifies the result. Errors at RCPT or DATA concern only this mail. A rejected greeting,
-    /// login or sender would affect all mail, so the relay counts as unavailable.
+    /// Classifies the result. Errors at RCPT or DATA concern only this email. A rejected greeting,
+    /// login or sender would affect all email, so the relay counts as unavailable.
     private func outcome(_ result: CURLcode, _ exchange: Exchange) -> Outcome {
         guard result != CURLE_OK else { return .taken }
         switch exchange.command {
         case "RCPT", "DATA":
             if exchange.words.hasPrefix("5") { return .refused(exchange.words) }
             // 421 means that the relay is closing the connection, which is not specific to this
-            // mail.
+            // email.
             if exchange.words.hasPrefix("4"), !exchange.words.hasPrefix("421") {
                 return .postponed(exchange.words)
             }
-        // Code 552 in response to MAIL FROM means that this mail is too large, so retrying would
+        // Code 552 in response to MAIL FROM means that this email is too large, so retrying would
         // not help.
         case "MAIL" where exchange.words.hasPrefix("552"): return .refused(exchange.words)
         default: break
@@ -160,7 +160,7 @@ package struct MailRelay: Sendable {
 
 }
 
-/// The state of one SMTP session: the mail to upload and the relay's error response.
+/// The state of one SMTP session: the email to upload and the relay's error response.
 private final class Exchange {
     private let mail: [UInt8]
     private var given = 0

@@ -7,7 +7,7 @@ import Testing
 
 @testable import Mail
 
-/// Goal: nothing that is kept of a mail depends on a card's hidden digits.
+/// Goal: nothing that is kept of an email depends on a card's hidden digits.
 @Suite(.short) struct CardTests {
     /// Two valid numbers that end alike.
     private static let cards = ["4111 1111 1111 1111", "4000 0000 0006 1111"]

@@ -3,10 +3,10 @@ import Primitives
 import TestTraits
 import Testing
 
-/// Goal: truncated, garbled or hostile mail never crashes the parser, and is refused only if it has
+/// Goal: truncated, garbled or hostile email never crashes the parser, and is refused only if it has
 /// no readable sender.
-/// Method: apply seeded random damage to real and synthetic mails. A naive model decides which
-/// mails must be accepted.
+/// Method: apply seeded random damage to real and synthetic emails. A naive model decides which
+/// emails must be accepted.
 @Suite(.short) struct DamageTests {
     @Test(arguments: UInt64(1)...32)
     func truncatedMailIsRefusedOnlyWithoutASender(seed: UInt64) throws {
@@ -32,7 +32,7 @@ import Testing
         }
     }
 
-    /// Goal: a mail with content yields a text or an attachment, even if its declared charset,
+    /// Goal: an email with content yields a text or an attachment, even if its declared charset,
     /// encoding, type or disposition is wrong.
     @Test(arguments: UInt64(1)...32)
     func mislabelledMailsKeepTheirContent(seed: UInt64) throws {
@@ -63,7 +63,7 @@ import Testing
         }
     }
 
-    /// Random lines from several mails are combined. This produces nested boundaries, headers in
+    /// Random lines from several emails are combined. This produces nested boundaries, headers in
     /// bodies and incomplete encoded words.
     @Test(arguments: UInt64(1)...32)
     func shuffledLinesDoNotTrap(seed: UInt64) throws {
@@ -104,7 +104,7 @@ import Testing
         Fixtures.awkward + (Fixtures.hasSamples ? try Fixtures.allSamples().map(\.bytes) : [])
     }
 
-    /// Parses the mail, and checks that the parser agrees with `NaiveSender` on whether the mail
+    /// Parses the email, and checks that the parser agrees with `NaiveSender` on whether the email
     /// has a sender.
     private func check(_ bytes: [UInt8], _ context: String) {
         do {
@@ -122,7 +122,7 @@ import Testing
     }
 }
 
-/// A minimal, independent check of whether a mail names its sender.
+/// A minimal, independent check of whether an email names its sender.
 enum NaiveSender {
     private static let fields = ["from:", "sender:", "reply-to:", "return-path:"]
 

@@ -3,7 +3,7 @@ import Primitives
 import TestTraits
 import Testing
 
-/// Checks that the sample mails in Deploy/Samples are parsed as expected.
+/// Checks that the sample emails in Deploy/Samples are parsed as expected.
 @Suite(.short) struct DemoContactsTests {
     struct Expectation: Sendable, CustomStringConvertible {
         var file: String

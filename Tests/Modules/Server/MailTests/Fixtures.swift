@@ -3,9 +3,9 @@ import Mail
 import TestSupport
 import Testing
 
-/// Locations of test files, and helpers that build small mails.
+/// Locations of test files, and helpers that build small emails.
 enum Fixtures {
-    /// A folder of mails sent by real mail clients. It is not in this repository, so tests that
+    /// A folder of emails sent by real mail clients. It is not in this repository, so tests that
     /// need it run only if `CASECLUSTER_SHARED` is set.
     static let sampleFolder: URL? = ProcessInfo.processInfo.environment["CASECLUSTER_SHARED"]
         .map { URL(fileURLWithPath: $0).appendingPathComponent("intake/mail") }
@@ -26,14 +26,14 @@ enum Fixtures {
         return try names.map { ($0, try sample($0)) }
     }
 
-    /// The folder of sample mails, chats and calls that ship with the product.
+    /// The folder of sample emails, chats and calls that ship with the product.
     static let demoFolder = URL(filePath: Checkout.path("Deploy/Samples"))
 
     static func demo(_ name: String) throws -> [UInt8] {
         [UInt8](try Data(contentsOf: demoFolder.appendingPathComponent(name)))
     }
 
-    /// Mails that together cover every branch of the parser. The damage tests use them as input.
+    /// Emails that together cover every branch of the parser. The damage tests use them as input.
     static let awkward: [[UInt8]] = [
         mail(
             """
@@ -117,7 +117,7 @@ enum Fixtures {
 
     static func mail(_ text: String) -> [UInt8] { Array(text.utf8) }
 
-    /// Builds a single-part mail with the given extra header lines.
+    /// Builds a single-part email with the given extra header lines.
     static func simple(
         _ headers: String = "",
         from: String = "anna@example.com",

@@ -24,7 +24,7 @@ import Testing
         #expect(sender("From: ann@example.net came a parcel.") == nil)
     }
 
-    /// The cost has a bound, because only the start of a mail is read.
+    /// The cost has a bound, because only the start of an email is read.
     @Test func onlyTheStartOfAMailIsRead() {
         let filler = String(repeating: "Words.\n", count: 10_000)
         #expect(sender(filler + "From: ann@example.net\nSubject: Hi") == nil)

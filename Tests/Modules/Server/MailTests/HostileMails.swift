@@ -1,9 +1,9 @@
-/// Mails that are made to be slow to read, in any size. `Deploy/Scripts/fuzz` uses them too.
+/// Emails that are made to be slow to read, in any size. `Deploy/Scripts/fuzz` uses them too.
 enum HostileMails {
     /// The kinds, in a fixed order.
     static var kinds: [String] { makers.keys.sorted() }
 
-    /// Returns a mail of about `bytes` bytes.
+    /// Returns an email of about `bytes` bytes.
     static func mail(_ kind: String, bytes: Int) -> [UInt8] {
         Array(("From: a@example.net\n" + (makers[kind]?(bytes) ?? "")).utf8)
     }
@@ -24,7 +24,7 @@ enum HostileMails {
         String(repeating: unit, count: max(1, bytes / unit.utf8.count))
     }
 
-    /// One run of `unit`, as long as the mail.
+    /// One run of `unit`, as long as the email.
     private static func run(_ head: String, _ unit: String, _ tail: String = "") -> Maker {
         { head + fill(unit, $0) + tail }
     }

@@ -22,7 +22,7 @@ import Testing
         #expect(error.code == "too-large")
     }
 
-    /// Tests mails that are small on the wire but could take a lot of memory or time to parse.
+    /// Tests emails that are small on the wire but could take a lot of memory or time to parse.
     @Test(arguments: [
         "boundaries", "part headers", "nested multiparts", "header fields", "encoded words", "tags",
         "comments",
@@ -193,7 +193,7 @@ import Testing
     }
 
     /// All objects of the MIME library are released, so memory use stays flat over thousands of
-    /// mails.
+    /// emails.
     ///
     /// Caches fill at first, so growth is measured in several rounds.
     /// Only a leak causes growth in every round.
@@ -206,7 +206,7 @@ import Testing
             for _ in 0..<400 { for mail in mails { _ = try MailParser.parse(mail) } }
             growth.append(try residentBytes() - before)
             // Pass as soon as memory grows by less than 1 MB in a round. A leak of just 1 KiB per
-            // mail would add 1.2 MB.
+            // email would add 1.2 MB.
             if growth.last ?? 0 < 1_000_000 { return }
         }
         Issue.record("memory grew in every round: \(growth) bytes")

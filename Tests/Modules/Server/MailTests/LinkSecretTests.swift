@@ -98,7 +98,7 @@ import Testing
         )
         #expect(kept.count == mail.utf8.count)
 
-        // Read the stored mail as a mail program would, which blanks nothing.
+        // Read the stored email as a mail program would, which blanks nothing.
         func contents(_ mail: [UInt8]) -> [String] {
             let headers = HeaderBlock(parsing: mail)
             func leaves(_ node: MIMENode) -> [String] {

@@ -3,7 +3,7 @@ import Primitives
 import TestTraits
 import Testing
 
-/// Tests mail bodies: structure, character sets, HTML and replies.
+/// Tests email bodies: structure, character sets, HTML and replies.
 @Suite(.short) struct MailBodyTests {
     private func parse(
         _ type: String,
@@ -70,7 +70,7 @@ import Testing
         #expect(try parse("text/plain", Array(bytes.utf8)).fullText == text)
     }
 
-    /// Some gateways put whitespace in the empty line between the header and the body of a mail or
+    /// Some gateways put whitespace in the empty line between the header and the body of an email or
     /// a MIME part.
     @Test func headerBodySeparatorMayContainWhitespace() throws {
         #expect(try MailParser.parse(Fixtures.mail("From: a@b.se\n \t\nHej då")).text == "Hej då")
@@ -275,8 +275,8 @@ import Testing
         #expect(try MailParser.parse(mail).text == body)
     }
 
-    /// Lines that start with `>` are kept in a mail that is not a reply. The quoted history of a
-    /// forwarded mail is also kept.
+    /// Lines that start with `>` are kept in an email that is not a reply. The quoted history of a
+    /// forwarded email is also kept.
     @Test func quotesAreKeptInNewAndForwardedMail() throws {
         let body = "See:\n> 5 Mbit\n> 7 Mbit"
         #expect(try MailParser.parse(Fixtures.simple("Subject: Speed", body: body)).text == body)
@@ -360,7 +360,7 @@ import Testing
         #expect(contact.attachments.map(\.fileName) == ["invite.ics"])
     }
 
-    /// A signed mail is not encrypted, so its content can be read without a key.
+    /// A signed email is not encrypted, so its content can be read without a key.
     @Test func signedMailIsRead() throws {
         let signed = """
             MIIBEQYJKoZIhvcNAQcCoIIBAjCB/wIBATENMAsGCWCGSAFlAwQCATBaBgkqhkiG9w0BBwGgTQRLQ29udGVudC1U

@@ -132,7 +132,7 @@ import Testing
         #expect(contact.references == ["root@x", "a@x", "b@x", "brokenid@x", "last@x"])
     }
 
-    /// A mail without a plausible Message-ID is identified by the hash of its bytes.
+    /// An email without a plausible Message-ID is identified by the hash of its bytes.
     @Test(arguments: [
         "X: y", "Message-ID: <>", "Message-ID: two words", "Message-ID: <sha256:00>",
         "Message-ID: <å>",
@@ -194,7 +194,7 @@ import Testing
     }
 
     /// Mailing-list and bulk-mail headers suppress our automatic reply. They do not cause the
-    /// incoming mail to be classified as machine-generated.
+    /// incoming email to be classified as machine-generated.
     @Test(arguments: [
         ("Subject: Hello", true),
         ("X-Auto-Response-Suppress: None", true),
@@ -210,7 +210,7 @@ import Testing
         #expect(contact.allowsAutomaticAnswer == areAllowed)
     }
 
-    /// If a web form or a mailing list sent the mail, the real sender is in Reply-To.
+    /// If a web form or a mailing list sent the email, the real sender is in Reply-To.
     @Test(arguments: [
         ("Shop <noreply@shop.se>", "Karin <k@kund.se>", "", "k@kund.se", "Karin"),
         ("Ej svar <svara-ej@form.se>", "k@kund.se", "", "k@kund.se", "k@kund.se"),
@@ -228,7 +228,7 @@ import Testing
             "\"'K' via Support\" <support@example.com>", "support@example.com",
             "X-Original-From: Karin <k@kund.se>", "k@kund.se", "Karin"
         ),
-        // In a mail from a person, From gives the sender even if Reply-To differs.
+        // In an email from a person, From gives the sender even if Reply-To differs.
         ("Karin <k@kund.se>", "Office <office@kund.se>", "", "k@kund.se", "Karin"),
         // The help desk's own address in Reply-To is never taken as the sender.
         ("Shop <noreply@shop.se>", "support@example.com", "", "noreply@shop.se", "Shop"),
@@ -259,7 +259,7 @@ import Testing
         #expect(from.contains(try #require(contact.origin).from))
     }
 
-    /// In ordinary mail, Reply-To only sets the address for replies and does not change the sender.
+    /// In ordinary email, Reply-To only sets the address for replies and does not change the sender.
     @Test(arguments: [
         ("office@kund.se", "office@kund.se"), ("K@kund.se", ""), ("support@example.com", ""),
     ])
@@ -270,7 +270,7 @@ import Testing
         )
     }
 
-    /// A sender's address is trusted only if it is the mail's sole From address. With several, the
+    /// A sender's address is trusted only if it is the email's sole From address. With several, the
     /// mail server could verify one address while we display another.
     @Test(arguments: [
         "From: k@kund.se, x@evil.se", "From: k@kund.se\nFrom: x@evil.se", "Sender: k@kund.se",
@@ -281,7 +281,7 @@ import Testing
         #expect(origin?.from != "k@kund.se")
     }
 
-    /// Tests the Authentication-Results header that our mail server adds to mail from `k@kund.se`.
+    /// Tests the Authentication-Results header that our mail server adds to email from `k@kund.se`.
     /// Covers the formats of Postfix, Exim, Gmail and Microsoft.
     @Test(arguments: [
         ("mx.example.com; dmarc=pass (p=REJECT) header.from=kund.se", MailOrigin.Proof.proved),
@@ -299,7 +299,7 @@ import Testing
             .forged
         ),
         ("mx.example.com; spf=fail smtp.mailfrom=kund.se", .forged),
-        // DMARC passed for evil.se, but the mail's From header says kund.se.
+        // DMARC passed for evil.se, but the email's From header says kund.se.
         ("mx.example.com; dmarc=pass header.from=evil.se", .forged),
         // A successful DKIM or SPF check for another domain proves nothing about the sender's
         // domain.

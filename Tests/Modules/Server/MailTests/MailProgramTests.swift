@@ -3,7 +3,7 @@ import Mail
 import TestTraits
 import Testing
 
-/// Tests the mails in `Mails`, which follow the formats of mail clients from many countries.
+/// Tests the emails in `Mails`, which follow the formats of mail clients from many countries.
 /// `NAME.expected` holds the expected result for `NAME.eml`. Each line has a field name, a tab and
 /// the value, with `\n` for a line break.
 @Suite(.short) struct MailProgramTests {
@@ -26,7 +26,7 @@ import Testing
             encoding: .utf8
         )
         var contact = try MailParser.parse([UInt8](mail))
-        // These sample mails were sent by a mailing list or web form on a person's behalf. List the
+        // These sample emails were sent by a mailing list or web form on a person's behalf. List the
         // sender in `forms`, so that the parser looks for the real author.
         if name.hasPrefix("01-") || name.hasPrefix("04-") {
             let centre = MailSetup(forms: [contact.sender.address.value])

@@ -4,9 +4,9 @@ import Testing
 
 @testable import Mail
 
-/// Goal: a delivery report identifies the outgoing mail and its outcome. No other mail is mistaken
+/// Goal: a delivery report identifies the outgoing email and its outcome. No other email is mistaken
 /// for a report.
-/// Method: parse reports about one mail, in the formats of the mail systems that customers use.
+/// Method: parse reports about one email, in the formats of the mail systems that customers use.
 @Suite(.short) struct MailReportTests {
     private static let id = "003G9230VQVS2.4.1.00112233445566778899@example.com"
 
@@ -235,8 +235,8 @@ import Testing
         #expect(reasons[2].hasPrefix("<karin@kund.example>: 192.0.2.1 does not like recipient."))
     }
 
-    /// Each outgoing mail has a unique return address. A bounce sent to that address is matched to
-    /// the mail, even if its text does not identify the mail.
+    /// Each outgoing email has a unique return address. A bounce sent to that address is matched to
+    /// the email, even if its text does not identify the email.
     @Test func returnAddressIdentifiesTheBouncedMail() throws {
         let address = OutboundMessageID.returnAddress("support@example.com", messageID: Self.id)
         let text = "From: system@kund.example\nDelivered-To: \(address)\n\nNo such user: karin"

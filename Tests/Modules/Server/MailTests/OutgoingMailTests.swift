@@ -3,9 +3,9 @@ import Primitives
 import TestTraits
 import Testing
 
-/// Goal: every recipient can read an outgoing mail, and user input can't change the mail's
+/// Goal: every recipient can read an outgoing email, and user input can't change the email's
 /// structure.
-/// Method: parse the generated mails and inspect their raw lines.
+/// Method: parse the generated emails and inspect their raw lines.
 @Suite(.short) struct OutgoingMailTests {
     private func mail(
         subject: String = "Re: Lampan",
@@ -57,9 +57,9 @@ import Testing
         #expect(OutgoingMail.reply(to: "Lampan") == "Re: Lampan")
     }
 
-    /// Some relays replace a mail's Message-ID. A reply can still be matched by the thread ID in
+    /// Some relays replace an email's Message-ID. A reply can still be matched by the thread ID in
     /// its References. A delivery report can still be matched by the headers that it quotes from
-    /// our mail.
+    /// our email.
     @Test func mailIsRecognizedAfterARelayReplacesItsMessageID() throws {
         var sent = mail()
         sent.thread = "0123456789ABC.0.1@example.com"
@@ -107,7 +107,7 @@ import Testing
         }
     }
 
-    /// Lines have at most 1,000 bytes (RFC 5321, 4.5.3.1.6). The mail is 7-bit, because some relays
+    /// Lines have at most 1,000 bytes (RFC 5321, 4.5.3.1.6). The email is 7-bit, because some relays
     /// support nothing else.
     @Test func mailIsSevenBitWithinTheLineLimit() {
         let bytes = mail(text: String(repeating: "rödgröt ", count: 1_000)).bytes
@@ -125,7 +125,7 @@ import Testing
         #expect(try MailParser.parse(sent.bytes).recipients.map(\.value) == ["anna@kund.example"])
     }
 
-    /// An automatic mail is marked as automatic, so that autoresponders do not reply to it.
+    /// An automatic email is marked as automatic, so that autoresponders do not reply to it.
     @Test(arguments: [true, false])
     func automaticMailIsMarkedAsAutomatic(isAutomatic: Bool) throws {
         var sent = mail()

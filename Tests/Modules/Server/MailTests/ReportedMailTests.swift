@@ -3,7 +3,7 @@ import Mail
 import TestTraits
 import Testing
 
-/// Regression tests for mails that were once parsed incorrectly.
+/// Regression tests for emails that were once parsed incorrectly.
 @Suite(.short, .enabled(if: ReportedMail.isThere, "needs the folder that CASECLUSTER_SHARED names"))
 struct ReportedMailTests {
     @Test(arguments: ReportedMail.texts)
@@ -28,7 +28,7 @@ struct ReportedMailTests {
         }
     }
 
-    /// Every mail in the folder, including a newly added one, must have an expected result in this
+    /// Every email in the folder, including a newly added one, must have an expected result in this
     /// file.
     @Test func everyFixtureHasAnExpectedResult() throws {
         let known = Set(ReportedMail.texts.map(\.0) + ReportedMail.others)
@@ -51,7 +51,7 @@ struct ReportedMailTests {
     }
 }
 
-/// Loads the regression mails from a folder outside this repository.
+/// Loads the regression emails from a folder outside this repository.
 enum ReportedMail {
     static let folder = Fixtures.sampleFolder?.deletingLastPathComponent()
         .appendingPathComponent("faults")
@@ -149,8 +149,8 @@ enum ReportedMail {
         ),
     ]
 
-    /// The sample mails that have no expected text in `texts`. Tests check their sender, title or
-    /// attachments instead, or use them as the earlier mails of a thread.
+    /// The sample emails that have no expected text in `texts`. Tests check their sender, title or
+    /// attachments instead, or use them as the earlier emails of a thread.
     static let others = [
         "00-question", "02-answer-from-their-ticket-system", "04-contact-form",
         "05-out-of-office-after-the-end", "30-russian-subject-unmarked", "40-files-without-names",

@@ -2,7 +2,7 @@ import Mail
 import TestTraits
 import Testing
 
-/// Parses complete mails sent by real mail clients.
+/// Parses complete emails sent by real mail clients.
 @Suite(.short, .enabled(if: Fixtures.hasSamples, "needs the folder that CASECLUSTER_SHARED names"))
 struct SampleMailTests {
     struct Expectation: Sendable, CustomStringConvertible {
@@ -112,14 +112,14 @@ struct SampleMailTests {
         #expect(contact.fullText.count > contact.text.count)
     }
 
-    /// The mail is UTF-8 but declared as GB2312, and one address has a non-ASCII letter.
+    /// The email is UTF-8 but declared as GB2312, and one address has a non-ASCII letter.
     @Test func chineseUTF8DeclaredAsGB2312IsDecoded() throws {
         let contact = try MailParser.parse(Fixtures.sample("mail_test_12.eml"))
         #expect(contact.text.hasPrefix("你好！我公司可代开各类增值税发票"))
         #expect(contact.recipients.map(\.value) == ["danglüe@email.com", "root@localhost"])
     }
 
-    /// The mail has only an HTML part, which is GBK but declared as GB2312.
+    /// The email has only an HTML part, which is GBK but declared as GB2312.
     @Test func chineseGBKInHTMLIsDecoded() throws {
         let contact = try MailParser.parse(Fixtures.sample("mail_test_9.eml"))
         #expect(contact.text.hasPrefix("http://go2buy.com.cn/ 9065\n\n13:33:39 13:33:39\n\n我把镜头"))

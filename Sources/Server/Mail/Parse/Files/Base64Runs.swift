@@ -1,6 +1,6 @@
 /// Overwrites our tokens inside base64, wherever it stands in a raw mail: in a part, an attached
-/// mail, an encoded word or a rewritten link. No MIME structure is needed, so a broken or unread
-/// mail is covered too. Lengths and line breaks stay as they are.
+/// email, an encoded word or a rewritten link. No MIME structure is needed, so a broken or unread
+/// email is covered too. Lengths and line breaks stay as they are.
 enum Base64Runs {
     /// A shorter run can't hold a prefix and enough of a secret.
     private static let charactersMin = 20

@@ -1,8 +1,8 @@
-/// Shrinks a mail to the size that a case can store, by removing the contents of its largest
+/// Shrinks an email to the size that a case can store, by removing the contents of its largest
 /// attachments.
 enum LargeMail {
     /// Reduces `mail` to at most `bytesMax` bytes. Empties attachments as needed, largest first,
-    /// and truncates the mail if it is still too large. Also returns the encoded size of the smallest
+    /// and truncates the email if it is still too large. Also returns the encoded size of the smallest
     /// attachment that was emptied.
     static func reduced(_ mail: [UInt8], bytesMax: Int) -> (mail: [UInt8], smallestBytes: Int) {
         let headers = HeaderBlock(parsing: mail)

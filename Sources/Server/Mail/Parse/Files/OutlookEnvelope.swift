@@ -1,4 +1,4 @@
-/// Reads `winmail.dat`, in which Outlook wraps a mail's attachments and sometimes its text.
+/// Reads `winmail.dat`, in which Outlook wraps an email's attachments and sometimes its text.
 ///
 /// libytnef is not used: its time grows with the square of the number of attachments (more than
 /// 30 s for 1 MB), and it prints to standard output. Source: [MS-OXTNEF], section 2.1.3.

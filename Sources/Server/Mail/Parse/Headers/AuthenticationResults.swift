@@ -1,6 +1,6 @@
 import Primitives
 
-/// The Authentication-Results header (RFC 8601), in which a mail server reports whether a mail's
+/// The Authentication-Results header (RFC 8601), in which a mail server reports whether an email's
 /// sender is authentic.
 ///
 /// Any sender can forge this header. The help desk's own server adds its header above all others,
@@ -33,7 +33,7 @@ struct AuthenticationResults {
     /// The maximum number of results to parse. Real servers run fewer checks.
     private static let resultsMax = 64
 
-    /// Returns the trusted mail server's verdict on whether the mail is really from `address`.
+    /// Returns the trusted mail server's verdict on whether the email is really from `address`.
     static func proof(
         of address: String,
         in headers: HeaderBlock,
@@ -48,7 +48,7 @@ struct AuthenticationResults {
     private func proof(of domain: Substring) -> MailOrigin.Proof {
         func isAbout(_ result: Result, _ property: String) -> Bool {
             guard let value = result.properties[property] else { return false }
-            // `smtp.mailfrom` and `header.i` may hold a full mail address, so extract the domain.
+            // `smtp.mailfrom` and `header.i` may hold a full email address, so extract the domain.
             let other = MailAddresses.domain(of: value)
             return MailAddresses.isWithin(domain, other) || MailAddresses.isWithin(other, domain)
         }

@@ -1,16 +1,16 @@
-/// Decides from a mail's headers whether a machine wrote it, and whether an automatic reply is
+/// Decides from an email's headers whether a machine wrote it, and whether an automatic reply is
 /// allowed. The subject is ignored, because a customer may also write "Out of office" there.
 ///
-/// The two decisions are separate: mail from a mailing list or a ticket system may be written by a
+/// The two decisions are separate: email from a mailing list or a ticket system may be written by a
 /// person, but must still get no automatic reply.
 enum AutomaticMail {
-    /// Classifies the mail as automatic or as written by a person.
+    /// Classifies the email as automatic or as written by a person.
     static func kind(of headers: HeaderBlock, body: MIMENode) -> IncomingContact.AutomaticKind {
         let returnPath = headers.keyword("return-path")
         let isNullPath = returnPath?.filter { $0 != " " } == "<>"
         if case .multipart("report", _, _) = body { return .autoReply }
         // Do not treat `auto-forwarded` as an automatic reply, because a person wrote the forwarded
-        // mail.
+        // email.
         if let submitted = headers.keyword("auto-submitted"), !submitted.isEmpty,
             !submitted.hasPrefix("no"), !submitted.hasPrefix("auto-forwarded")
         {
@@ -29,14 +29,14 @@ enum AutomaticMail {
         return isNullPath ? .autoReply : .none
     }
 
-    /// Whether we may send an automatic reply to this mail. False if its headers ask for no such
-    /// replies. Also false for mail from a mailing list, because all members would see the reply.
+    /// Whether we may send an automatic reply to this email. False if its headers ask for no such
+    /// replies. Also false for email from a mailing list, because all members would see the reply.
     static func isAnswerable(_ headers: HeaderBlock) -> Bool {
         !isSet(headers, "x-auto-response-suppress") && !isSet(headers, "auto-submitted")
             && headers.keyword("precedence") != "bulk" && !isThroughList(headers)
     }
 
-    /// Whether a mailing list or group has passed the mail on.
+    /// Whether a mailing list or group has passed the email on.
     static func isThroughList(_ headers: HeaderBlock) -> Bool {
         headers.keyword("precedence") == "list"
             || headers.fields.contains { $0.name.hasPrefix("list-") }

@@ -1,6 +1,6 @@
 import Primitives
 
-/// The header fields of a mail, parsed leniently enough for real-world mail.
+/// The header fields of an email, parsed leniently enough for real-world email.
 ///
 /// The MIME library's parser stops at the first malformed line, which would hide a From field below
 /// it. This parser skips such lines.
@@ -19,8 +19,8 @@ struct HeaderBlock: Equatable, Sendable {
     /// The number of fields dropped because of a limit.
     private(set) var omittedCount = 0
 
-    /// The header fields that are needed to import a mail. The first occurrence of each is kept
-    /// even if the mail exceeds the limit on the number of fields.
+    /// The header fields that are needed to import an email. The first occurrence of each is kept
+    /// even if the email exceeds the limit on the number of fields.
     private static let essential: Set<String> = [
         "from", "sender", "reply-to", "return-path", "to", "cc", "delivered-to", "x-original-to",
         "subject", "date", "message-id", "in-reply-to", "references", "content-type",
@@ -56,7 +56,7 @@ struct HeaderBlock: Equatable, Sendable {
         }
         if let name { keep(name, value) }
         bodyStart = lines.position
-        // Pay afterwards, because the header of even an unread mail is needed.
+        // Pay afterwards, because the header of even an unread email is needed.
         _ = WorkBudget.pay(.scannedByte, times: min(bodyStart, IntakeLimits.headerBytesMax))
         assert(bodyStart <= message.count)
     }

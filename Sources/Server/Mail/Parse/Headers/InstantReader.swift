@@ -3,7 +3,7 @@ import Primitives
 /// Parses dates without using a locale, time zone data or a clock, so the result is the same on
 /// every machine.
 enum InstantReader {
-    /// Parses a mail date such as `Mon, 2 Apr 2012 18:22:10 +0400 (MSK)`. Accepts RFC 5322, its
+    /// Parses an email date such as `Mon, 2 Apr 2012 18:22:10 +0400 (MSK)`. Accepts RFC 5322, its
     /// obsolete forms and other common variants. The default zone is UTC. Returns nil if the date
     /// is invalid.
     static func mailDate(_ text: String) -> Timestamp? {

@@ -120,7 +120,7 @@ package enum MailAddresses {
         depth: Int,
         into found: inout [Mailbox]
     ) {
-        // Limit the recursion into nested address groups. The mail standard forbids nesting, but
+        // Limit the recursion into nested address groups. The email standard forbids nesting, but
         // some senders do it.
         guard depth < 4 else { return }
         for index in 0..<max(0, internet_address_list_length(list)) {

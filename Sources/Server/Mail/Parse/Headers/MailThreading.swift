@@ -3,8 +3,8 @@ import Translations
 
 /// Extracts the message IDs that link a thread, and the case ID in a subject.
 enum MailThreading {
-    /// A mail without a Message-ID is identified by this prefix plus the hash of its bytes. An
-    /// incoming Message-ID with this prefix is ignored, so that it cannot pose as such a mail.
+    /// An email without a Message-ID is identified by this prefix plus the hash of its bytes. An
+    /// incoming Message-ID with this prefix is ignored, so that it cannot pose as such an email.
     static let digestPrefix = "sha256:"
 
     /// Returns the IDs in angle brackets, in order. If the field has no brackets, returns the words
@@ -37,7 +37,7 @@ enum MailThreading {
     }
 
     /// Returns the IDs from References, In-Reply-To and `further`, oldest first, without duplicates
-    /// or the mail's own ID. If there are too many, keeps the first (the thread's root) and the
+    /// or the email's own ID. If there are too many, keeps the first (the thread's root) and the
     /// newest.
     static func references(
         of headers: HeaderBlock,

@@ -1,11 +1,11 @@
-/// Determines a mail's author, including when a web form or a group sent the mail on their behalf.
+/// Determines an email's author, including when a web form or a group sent the email on their behalf.
 struct SenderReader {
     /// The person who wrote the message.
     let sender: ContactSender
     /// The From address and its authentication result.
     let origin: MailOrigin
 
-    /// True if a web form or a mailing list sent the mail on behalf of `sender`.
+    /// True if a web form or a mailing list sent the email on behalf of `sender`.
     var isOnBehalf: Bool { !origin.from.isEmpty && origin.from != sender.address.value }
 
     /// The placeholder for a delivery report without a sender.
@@ -16,7 +16,7 @@ struct SenderReader {
         origin = MailOrigin(from: "")
     }
 
-    /// Reads the sender from a mail's headers. Returns nil if they name none. `charset` is used to
+    /// Reads the sender from an email's headers. Returns nil if they name none. `charset` is used to
     /// decode display names that declare no charset.
     init?(_ headers: HeaderBlock, charset: String?, centre: MailSetup) {
         func mailboxes(_ names: [String]) -> [MailAddresses.Mailbox] {
@@ -40,7 +40,7 @@ struct SenderReader {
             return
         }
         let proof = AuthenticationResults.proof(of: address, in: headers, by: centre.servers)
-        // When looking for the author's address, skip the addresses that the mail was delivered to.
+        // When looking for the author's address, skip the addresses that the email was delivered to.
         // They belong to the help desk or a mailing list. Cc addresses stay candidates.
         let there = mailboxes(["x-original-to", "delivered-to", "envelope-to", "to"])
             .compactMap { Self.normalised($0, needsDomain: true) }

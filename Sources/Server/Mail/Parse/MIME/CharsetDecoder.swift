@@ -168,7 +168,7 @@ enum CharsetDecoder {
     }
 
     /// Decodes `bytes` from the charset `name` with iconv, replacing invalid bytes with U+FFFD.
-    /// Returns nil if iconv does not know the charset, or the mail's budget is spent.
+    /// Returns nil if iconv does not know the charset, or the email's budget is spent.
     static func convert(_ bytes: [UInt8], from name: String) -> String? {
         guard !name.isEmpty, WorkBudget.pay(.converter),
             WorkBudget.pay(.scannedByte, times: bytes.count)

@@ -1,14 +1,14 @@
-/// A mail's MIME tree as Swift values, so that the MIME library's objects stay inside `MIMEReader`.
+/// An email's MIME tree as Swift values, so that the MIME library's objects stay inside `MIMEReader`.
 indirect enum MIMENode {
     /// A single part without children.
     case leaf(MIMELeaf)
     /// A multipart and its children. `reportType` is set only for `multipart/report`.
     case multipart(subtype: String, reportType: String?, [MIMENode])
-    /// An attached mail, as raw bytes.
+    /// An attached email, as raw bytes.
     case message(MIMELeaf)
 }
 
-/// A mail's MIME tree, with a record of any content that was not parsed.
+/// An email's MIME tree, with a record of any content that was not parsed.
 struct MIMEStructure {
     var root: MIMENode
     /// The number of parts skipped because of `IntakeLimits.partsMax`.
@@ -79,7 +79,7 @@ struct MIMELeaf {
                 && ASCII.lowercased(fileName ?? "").hasSuffix(".p7m")
     }
 
-    /// Whether the part is a whole mail. Web mail often sends one as an `.eml` file of no type.
+    /// Whether the part is a whole email. Web email often sends one as an `.eml` file of no type.
     var isMail: Bool {
         mediaType == "message/rfc822" || mediaType == "message/global"
             || ASCII.lowercased(fileName ?? "").hasSuffix(".eml")

@@ -66,7 +66,7 @@ enum MIMEReader {
                 g_byte_array_append(array, $0.baseAddress, UInt32($0.count))
             }
         }
-        // `array` now holds the mail, so free `repaired` to save memory during parsing.
+        // `array` now holds the email, so free `repaired` to save memory during parsing.
         repaired = []
         return parse(g_mime_stream_mem_new_with_byte_array(array), charset: charset) ?? unread()
     }
@@ -194,7 +194,7 @@ private struct MIMEWalk {
 
     /// Returns the file name from Content-Disposition, or otherwise from Content-Type. Encoded
     /// words and raw 8-bit names are decoded here, because GMime drops the second of two encoded
-    /// words and does not know the mail's charset.
+    /// words and does not know the email's charset.
     private func fileName(of object: UnsafeMutablePointer<GMimeObject>) -> String? {
         encodedName("filename", in: "Content-Disposition", of: object)
             ?? string(g_mime_object_get_content_disposition_parameter(object, "filename"))

@@ -1,15 +1,15 @@
 import CaseModel
 import Primitives
 
-/// Masks card numbers in a raw mail's fields and text parts, through their encodings. The contents
+/// Masks card numbers in a raw email's fields and text parts, through their encodings. The contents
 /// of attachments, addresses, Message-IDs and boundaries stay as they are.
 ///
-/// Bytes are only overwritten, so the mail keeps its size. No charset is converted, and each step
+/// Bytes are only overwritten, so the email keeps its size. No charset is converted, and each step
 /// pays into the `WorkBudget`.
 struct MailCardMasker {
     /// A signature holds a digest of the original text, from which the digits could be guessed.
     private static let digestFields = ["-signature", "arc-seal", "content-md5"]
-    /// The endings of the fields that identify a mail, a part or a server.
+    /// The endings of the fields that identify an email, a part or a server.
     private static let identifierFields = [
         "-id", "references", "in-reply-to", "content-location", "received",
         "authentication-results",
@@ -24,8 +24,8 @@ struct MailCardMasker {
     private var isChanged = false
     private var isTooDeep = false
 
-    /// Returns the masked mail. If that was too much work, `isComplete` is false, and any part of
-    /// the mail may still hold a card number.
+    /// Returns the masked email. If that was too much work, `isComplete` is false, and any part of
+    /// the email may still hold a card number.
     static func masked(
         _ mail: [UInt8],
         with mask: @escaping Mask = { CardNumbers.mask(&$0, isHTML: $1) }
@@ -92,7 +92,7 @@ struct MailCardMasker {
 
     private mutating func maskParts(in range: Range<Int>, boundary: [UInt8], depth: Int) {
         guard WorkBudget.pay(.copiedByte, times: range.count) else { return }
-        // The parts are masked afterwards, because a write would copy the mail that `PartLines` holds.
+        // The parts are masked afterwards, because a write would copy the email that `PartLines` holds.
         var parts: [(fields: Range<Int>, content: Range<Int>)] = []
         var (fields, content) = (range.lowerBound, range.lowerBound)
         for (line, kind) in PartLines(mail[range], boundary: boundary) {
@@ -210,8 +210,8 @@ struct MailCardMasker {
 }
 
 extension MailParser {
-    /// Whether `matches` is true of a header field or a text part of a raw mail, read through its
-    /// transfer encoding. Also true if the mail is too complex to tell. Attachments are not read.
+    /// Whether `matches` is true of a header field or a text part of a raw email, read through its
+    /// transfer encoding. Also true if the email is too complex to tell. Attachments are not read.
     package static func hasText(
         in mail: [UInt8],
         where matches: @escaping (_ text: [UInt8], _ isHTML: Bool) -> Bool

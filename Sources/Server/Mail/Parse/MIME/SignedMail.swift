@@ -1,4 +1,4 @@
-/// Extracts the text of signed, unencrypted mail, which needs no key. The signature is not
+/// Extracts the text of signed, unencrypted email, which needs no key. The signature is not
 /// verified.
 enum SignedMail {
     /// Returns the signed content of a CMS message (RFC 5652), or nil if `bytes` is encrypted or

@@ -1,6 +1,6 @@
 import Primitives
 
-/// An encoding through which single bytes can be overwritten, so that a mail keeps its size.
+/// An encoding through which single bytes can be overwritten, so that an email keeps its size.
 enum TransferEncoding {
     case plain, base64, quotedPrintable
     /// The quoted-printable of an encoded word, in which `_` is a space.

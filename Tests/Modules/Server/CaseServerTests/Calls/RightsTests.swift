@@ -56,7 +56,7 @@ import Testing
         try await node.stop()
     }
 
-    @Test func uploadsAreAssigneeOnlyAndTheDeskIsStaffOnly() async throws {
+    @Test func anUploadIsOnlyItsSendersAndTheDeskIsStaffOnly() async throws {
         let node = try await RunningNode.start { $0.shardCount = 1 }
         let (rolf, eve) = try await (node.add("rolf", .requester), node.add("eve", .requester))
         let file = try await node.call(CasesMethods.uploadAttachment, token: rolf) {
@@ -65,7 +65,7 @@ import Testing
         let stolen = await refusal {
             try await node.create("mine", token: eve) { $0.attachments = [file] }
         }
-        #expect(stolen?.detail.field == "files")
+        #expect(stolen?.detail.field == "attachments")
         let id = try await node.create("hello", token: rolf, key: "k") { $0.attachments = [file] }
             .idText
         for (token, code) in [(rolf, nil), (eve, RPCStatusCode.notFound)] {
@@ -98,7 +98,7 @@ import Testing
         try await node.stop()
     }
 
-    /// Goal: an intake channel's token can only submit incoming mails, chats and calls. This
+    /// Goal: an intake channel's token can only submit incoming emails, chats and calls. This
     /// matters because the token is stored on a mail server.
     /// Method: call every other method in the protocol files. Each must refuse the token before
     /// reading the request.

@@ -45,7 +45,7 @@ import Testing
 
         /// Closes a case and waits until a nightly run has archived it.
         func archive(_ title: String) async throws {
-            try await node.set("night", to: "every 1s")
+            try await node.set("archive-time", to: "every 1s")
             let id = cases[title] ?? ""
             let watch = try node.watch(WatchRequest.with { $0.caseIDText = id }, token: boss)
             var events = watch.messages.makeAsyncIterator()

@@ -50,8 +50,8 @@ import Testing
         let history = try await node.call(CasesMethods.listEntries, token: boss) {
             $0.caseIDText = id
         }
-        let marks = history.entries.filter { $0.field == "service-level" }
-        #expect(marks.map(\.newValue) == ["nearly late", "late"])
+        let marks = history.entries.filter { $0.field == "sla" }
+        #expect(marks.map(\.newValue) == ["due_soon", "overdue"])
         let list = try await node.call(CasesMethods.list, token: boss) { $0.order = .due }
         let times = list.cases.map {
             $0.responseDueAtMs == 0 ? $0.resolutionDueAtMs : $0.responseDueAtMs
@@ -132,9 +132,9 @@ import Testing
             ("queue.sla_targets[0].metric", { $0.slaTargets = [.with { $0.within = "1h" }] }),
             ("queue.no_sla", { ($0.slaTargets, $0.noSla) = ([SLATarget()], true) }),
             ("queue.sla_targets[1]", { $0[.slaTargets] = "resolution 2d, resolution 1h" }),
-            ("queue.hours", { $0.businessHours = "weekdays 9-17" }),
+            ("queue.business_hours", { $0.businessHours = "weekdays 9-17" }),
             ("queue.holidays[0]", { $0.holidays = ["Christmas"] }),
-            ("queue.zone", { $0.timeZone = "Europe/Atlantis" }),
+            ("queue.time_zone", { $0.timeZone = "Europe/Atlantis" }),
         ]
         for (field, change) in mistakes {
             let refused = await refusal { try await node.putQueue("quick", change) }

@@ -40,13 +40,13 @@ import Testing
         try await node.set("visitor-cases", to: "1")
         let changes: [(field: String, (inout StartRequest) -> Void)] = [
             ("widget", { $0.widget = "other" }),
-            ("key", { $0.idempotencyKey = String(key.dropLast()) }),
+            ("idempotency_key", { $0.idempotencyKey = String(key.dropLast()) }),
             ("text", { $0.text = " \n\u{0}" }),
             ("text", { $0.text = String(repeating: "ö", count: 2_049) }),
             ("name", { $0.name = String(repeating: "n", count: 321) }),
-            ("address", { $0.email = "ann@example.com\r\nBcc: eve@example.com" }),
-            ("address", { $0.email = "help+1@example.com" }), ("address", { $0.form = true }),
-            ("files", { $0.attachments = ["AAAA"] }),
+            ("email", { $0.email = "ann@example.com\r\nBcc: eve@example.com" }),
+            ("email", { $0.email = "help+1@example.com" }), ("email", { $0.form = true }),
+            ("attachments", { $0.attachments = ["AAAA"] }),
         ]
         for (field, change) in changes {
             #expect(await refusal { try await node.begin("Hi", change) }?.detail.field == field)
@@ -265,7 +265,7 @@ import Testing
         let stolen = await refusal {
             try await node.begin(from: "203.0.113.2") { $0.attachments = [file] }
         }
-        #expect(stolen?.detail.field == "files")
+        #expect(stolen?.detail.field == "attachments")
         request.attachments = [file]
         let chat = try await node.visit(VisitorsMethods.start, request)
         let entries = try await node.history(chat.idText, token: chat.token)

@@ -101,7 +101,7 @@ extension MailTests {
         try await withNode { scene in
             let (id, token) = try await scene.node.beginChat(queue: "help", address: "")
             try await reply("Are you there?", in: id, isLast: true, scene)
-            #expect(try await awaitDeliveries(scene, id, 1).map(\.field) == ["no-address"])
+            #expect(try await awaitDeliveries(scene, id, 1).map(\.field) == ["no_email"])
             #expect(try await replyStates(scene, id) == [.noEmail])
             func give(_ address: String) async throws {
                 _ = try await scene.node.execute(

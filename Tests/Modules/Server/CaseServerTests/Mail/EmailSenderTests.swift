@@ -6,11 +6,11 @@ import Testing
 
 @testable import CaseServer
 
-/// Goal: a third party can change a case's status by mail only if they received one of the case's
-/// outgoing mails. Also, mail loops between autoresponders come to an end.
+/// Goal: a third party can change a case's status by email only if they received one of the case's
+/// outgoing emails. Also, mail loops between autoresponders come to an end.
 extension MailTests {
     /// Case IDs are not secret, and bounce reports are easy to forge. A bounce therefore affects a
-    /// case only if it quotes the full Message-ID of the mail that we sent, which only a recipient
+    /// case only if it quotes the full Message-ID of the email that we sent, which only a recipient
     /// knows.
     @Test func forgedBounceDoesNotAffectTheCase() async throws {
         try await withNode { scene in
@@ -55,8 +55,8 @@ extension MailTests {
         }
     }
 
-    /// A reply to one of our mails is added to that mail's case, even if it comes from an unknown
-    /// address. A stranger's mail that merely has the case ID in its subject creates a new case.
+    /// A reply to one of our emails is added to that email's case, even if it comes from an unknown
+    /// address. A stranger's email that merely has the case ID in its subject creates a new case.
     @Test func replyToOurMailCountsFromAnySender() async throws {
         try await withNode { scene in
             let (id, mail) = try await solved(scene)
@@ -70,7 +70,7 @@ extension MailTests {
                 text: "Please pay me instead"
             )
             #expect(stranger.idText != id && stranger.outcome == .created)
-            // Simulate a reply to a mail whose Message-ID the relay replaced. The References header
+            // Simulate a reply to an email whose Message-ID the relay replaced. The References header
             // still identifies the thread.
             let references = mail.references.map { "<\($0)>" }.joined(separator: " ")
             let answer = try await submit(
@@ -85,7 +85,7 @@ extension MailTests {
             )
             let said = try #require(try await history(scene, id).last { $0.kind == .reply })
             #expect(said.author.type == .thirdParty && said.author.email == "rolf@home.example")
-            // On a live case, an unknown sender's mail is shown but does not change the status.
+            // On a live case, an unknown sender's email is shown but does not change the status.
             let question = QuestionAction.with { $0.text = "Vilken sockel?" }
             _ = try await scene.node.execute(id, .requestInfo(question), token: scene.agent)
             let again = try await submit(
@@ -105,7 +105,7 @@ extension MailTests {
         }
     }
 
-    /// The help desk's trusted mail server reports that a mail's sender is forged.
+    /// The help desk's trusted mail server reports that an email's sender is forged.
     @Test func forgedSenderIsNotTreatedAsTheCustomer() async throws {
         try await withNode { scene in
             try await scene.node.set("trusted-email-server", to: "mx.example.com")
@@ -141,7 +141,7 @@ extension MailTests {
 
     /// An attacker could forge a victim's address, so that the victim receives our automatic
     /// acknowledgements. Acknowledgements are therefore rate-limited and contain no text from the
-    /// incoming mail.
+    /// incoming email.
     @Test func acknowledgementsAreRateLimitedAndQuoteNothing() async throws {
         try await withinOneHour { scene, isSameHour in
             try await scene.node.set("acknowledgements", to: "3")
@@ -171,7 +171,7 @@ extension MailTests {
         }
     }
 
-    /// A loop between two autoresponders stops after a fixed number of mails.
+    /// A loop between two autoresponders stops after a fixed number of emails.
     @Test func autoresponderLoopStops() async throws {
         try await withinOneHour { scene, isSameHour in
             for number in 1...7 {
@@ -180,7 +180,7 @@ extension MailTests {
             let last = try await submit(scene, "8@kund.example", from: "eva@kund.example")
             guard isSameHour() else { return }
             _ = try await awaitDeliveries(scene, last.idText, 1)
-            // Mails leave side by side, so the last one may have overtaken another.
+            // Emails leave side by side, so the last one may have overtaken another.
             try await eventually {
                 try await scene.node.call(CasesMethods.listOutbox, token: scene.agent).count == 0
             }

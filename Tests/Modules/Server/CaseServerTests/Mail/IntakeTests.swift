@@ -152,7 +152,7 @@ import Testing
         let third = mail("4@x", answering: "1@x", "at night only")
         let joined = try await submit(node, third, channel)
         #expect(joined.outcome == .replied && joined.idText == second.idText)
-        // A resubmitted mail is recognized as a duplicate, even if the follow-up case that received
+        // A resubmitted email is recognized as a duplicate, even if the follow-up case that received
         // it has since been closed.
         try await close(node, second.idText, supervisor)
         let again = try await submit(node, third, channel)
@@ -167,8 +167,8 @@ import Testing
         try await node.stop()
     }
 
-    /// A mail's effect on a case depends on its author, not on how it was delivered. A person's
-    /// reply affects the case, but a mail from the help desk's own address does not.
+    /// An email's effect on a case depends on its author, not on how it was delivered. A person's
+    /// reply affects the case, but an email from the help desk's own address does not.
     @Test func senderDeterminesHowAReplyAffectsTheCase() async throws {
         let node = try await RunningNode.start()
         let channel = try await node.add("mailbox", .intake)
@@ -292,7 +292,7 @@ import Testing
         try await node.stop()
     }
 
-    /// A mail with large photos still creates a case. Their contents are omitted, and the entry
+    /// An email with large photos still creates a case. Their contents are omitted, and the entry
     /// names the omitted files.
     @Test func oversizedMailStillCreatesACase() async throws {
         let node = try await RunningNode.start()

@@ -12,7 +12,7 @@ extension MailTests {
         List-Id: Club <club.lists.example>\r\n
         """
 
-    /// Returns the last mail that the relay received for each recipient.
+    /// Returns the last email that the relay received for each recipient.
     func taken(_ scene: Scene) throws -> [String: IncomingContact] {
         let mails = try scene.mails()
         return Dictionary(zip(scene.relay.recipients, mails)) { $1 }
@@ -69,7 +69,7 @@ extension MailTests {
             mails = try taken(scene)
             #expect(mails["ben@kund.example"]?.text.hasPrefix("Byt") == true)
             #expect(mails["cia@kund.example"]?.text.hasPrefix("Eller LED.") == true)
-            // The customer's next mail has no Cc, which clears the case's Cc list.
+            // The customer's next email has no Cc, which clears the case's Cc list.
             let key = try #require(mails["rolf@kund.example"]).externalKey
             _ = try await submit(scene, "2@kund.example", "In-Reply-To: <\(key)>\r\n", text: "Tack")
             #expect(try await awaitCase(scene, made.idText) { _ in true }.cc.isEmpty)
@@ -80,7 +80,7 @@ extension MailTests {
         }
     }
 
-    /// The relay refuses one Cc recipient. The mail to the other Cc recipient bounces later.
+    /// The relay refuses one Cc recipient. The email to the other Cc recipient bounces later.
     @Test func failedCcIsReportedWithoutChangingTheStatus() async throws {
         let refuses: ScriptedRelay.Script = { $0.contains("<ben@") ? "550 no such user" : nil }
         try await withNode(refuses) { scene in
@@ -96,13 +96,13 @@ extension MailTests {
                     .first { !$0.text.contains("desk.example.com") }
             )
             let report = "X-Failed-Recipients: x\r\nReferences: <\(copy.externalKey)>\r\n"
-            // The bounce includes the header of the undelivered mail.
+            // The bounce includes the header of the undelivered email.
             let returned =
                 "Mailbox full\r\n\r\nX-Case-Mail: <\(copy.externalKey)>\r\nSubject: x\r\n"
             let bounce = try await submit(scene, "3@kund.example", report, text: returned)
             #expect(bounce.idText == made.idText && bounce.status == .resolved)
             #expect(try await deliveries(scene, made.idText).last?.to == ["cia@kund.example"])
-            // Now submit a bounce without the undelivered mail's header. It names only the mail
+            // Now submit a bounce without the undelivered email's header. It names only the email
             // thread and the failed recipient.
             let thread = try #require(copy.references.first)
             let bare = try await submit(

@@ -11,7 +11,7 @@ import Testing
 /// Goal: sending adapts to each relay's requirements, and distinguishes permanent refusals from
 /// temporary failures.
 extension MailTests {
-    /// Sends one mail to the relay, then stops the relay.
+    /// Sends one email to the relay, then stops the relay.
     private func deliver(
         to relay: ScriptedRelay,
         scheme: String = "smtp://",
@@ -25,7 +25,7 @@ extension MailTests {
         return outcome
     }
 
-    /// Some relays reject an empty envelope sender. Automatic mail is then sent from the help
+    /// Some relays reject an empty envelope sender. Automatic email is then sent from the help
     /// desk's own address.
     @Test func retriesWithASenderIfTheEmptySenderIsRejected() async throws {
         let relay = try await ScriptedRelay.start {
@@ -46,7 +46,7 @@ extension MailTests {
         #expect(!relay.commands.contains { $0.hasPrefix("AUTH") || $0.hasPrefix("MAIL") })
     }
 
-    /// Waiting mail is sent soon after an outage ends, however many attempts have failed.
+    /// Waiting email is sent soon after an outage ends, however many attempts have failed.
     @Test func mailIsSentSoonAfterAnOutage() async throws {
         let isOut = Locked(true)
         let outage: ScriptedRelay.Script = { line in
@@ -79,7 +79,7 @@ extension MailTests {
         }
     }
 
-    /// Admins and supervisors can list waiting mail and retry it immediately.
+    /// Admins and supervisors can list waiting email and retry it immediately.
     @Test func waitingMailIsListedAndTriedAgain() async throws {
         let isOut = Locked(true)
         let later: ScriptedRelay.Script = { line in
@@ -143,8 +143,8 @@ extension MailTests {
         #expect(relay.commands.contains("RCPT TO:<ute@xn--bcher-kva.se>"))
     }
 
-    /// Some SMTP errors would affect every mail, such as an error before the RCPT command. They
-    /// count as a relay outage, not as a failure of this mail.
+    /// Some SMTP errors would affect every email, such as an error before the RCPT command. They
+    /// count as a relay outage, not as a failure of this email.
     @Test(arguments: [("MAIL", "530 sign in first"), ("DATA", "421 closing")])
     func generalSMTPErrorsCountAsARelayOutage(command: String, answer: String) async throws {
         let relay = try await ScriptedRelay.start { $0.hasPrefix(command) ? answer : nil }

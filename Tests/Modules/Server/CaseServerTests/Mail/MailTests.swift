@@ -19,7 +19,7 @@ import Testing
         let intake: String
         let agent: String
 
-        /// The mails that the relay has seen, parsed.
+        /// The emails that the relay has seen, parsed.
         func mails() throws -> [IncomingContact] {
             try relay.mails.map { raw in
                 // The parser blanks links, so hide them from it.
@@ -38,7 +38,7 @@ import Testing
         }
     }
 
-    /// Runs `body` with a node, a relay for outgoing mail, and a queue that has an address and
+    /// Runs `body` with a node, a relay for outgoing email, and a queue that has an address and
     /// sends acknowledgements.
     func withNode(
         _ script: @escaping ScriptedRelay.Script = { _ in nil },
@@ -81,7 +81,7 @@ import Testing
         }
     }
 
-    /// Polls the case until `isThere` returns true, because mail is processed asynchronously.
+    /// Polls the case until `isThere` returns true, because email is processed asynchronously.
     func awaitCase(
         _ scene: Scene,
         _ id: String,
@@ -120,8 +120,8 @@ import Testing
             #expect(acknowledgement.title == "Vi har tagit emot ditt meddelande")
             let answer = try #require(mails.first { $0.automatic == .none })
             #expect(answer.text.contains("Byt glödlampan.") && answer.text.contains("Lampor AB"))
-            // The mail asks the customer whether the solution works. The case can be reopened for 7
-            // days. The mail names the last full day of that period, 6 days from now.
+            // The email asks the customer whether the solution works. The case can be reopened for 7
+            // days. The email names the last full day of that period, 6 days from now.
             let day = Date(timeIntervalSinceNow: 6 * 86_400).ISO8601Format().prefix(10).suffix(2)
             for words in [
                 "Löste det här ditt problem?",
@@ -160,7 +160,7 @@ import Testing
         }
     }
 
-    /// A mail is retried if the relay is busy. The case shows the problem in the meantime.
+    /// An email is retried if the relay is busy. The case shows the problem in the meantime.
     @Test func mailWaitsForAMissingDirectoryAndIsThenWritten() async throws {
         let temporary = try TemporaryDirectory()
         defer { withExtendedLifetime(temporary) {} }
@@ -209,7 +209,7 @@ import Testing
         }
     }
 
-    /// The relay accepts the mail, but a later report says that it could not be delivered.
+    /// The relay accepts the email, but a later report says that it could not be delivered.
     @Test func bounceIsRecordedOnTheCase() async throws {
         try await withNode { scene in
             let made = try await submit(scene, "1@kund.example", "Precedence: list\r\n")
@@ -233,8 +233,8 @@ import Testing
         }
     }
 
-    /// A bounce may name the failed recipient without identifying the original mail. It then
-    /// becomes a note on the case that sent mail to that recipient. If there is no such case, the
+    /// A bounce may name the failed recipient without identifying the original email. It then
+    /// becomes a note on the case that sent email to that recipient. If there is no such case, the
     /// bounce is refused.
     @Test func bounceWithoutAMessageIDOnlyAddsANote() async throws {
         try await withNode { scene in
@@ -265,7 +265,7 @@ import Testing
         }
     }
 
-    /// An AI agent's reply is sent only if the queue allows it. The mail then says that a program
+    /// An AI agent's reply is sent only if the queue allows it. The email then says that a program
     /// wrote it.
     @Test func aiReplyNeedsPermissionAndIsLabelled() async throws {
         try await withNode { scene in
@@ -286,14 +286,14 @@ import Testing
             #expect(mail.text.hasPrefix("Byt glödlampan."))
             #expect(mail.text.contains("skrivet av en AI-agent, inte av en människa"))
             #expect(mail.text.contains("https://desk.example.com/sv/case/works#"))
-            // The mail has a return address, so that a bounce reaches the case.
+            // The email has a return address, so that a bounce reaches the case.
             #expect(
                 scene.relay.commands.contains { $0.hasPrefix("MAIL FROM:<help+") }
             )
         }
     }
 
-    /// The link in a mail only allows viewing and replying to that mail's case.
+    /// The link in an email only allows viewing and replying to that email's case.
     @Test func mailLinkOpensOnlyItsOwnCase() async throws {
         try await withNode { scene in
             let made = try await submit(scene, "1@kund.example")
@@ -339,7 +339,7 @@ import Testing
                 }
                 #expect(refused?.detail.kind == "not-by-link")
             }
-            // Staff can see that the comment was made through the mail's link.
+            // Staff can see that the comment was made through the email's link.
             let entries = try await history(scene, made.idText)
             let said = entries.first { $0.text == answer.text }
             #expect(said?.author.byLink == true && said?.author.email == "rolf@kund.example")
@@ -394,7 +394,7 @@ import Testing
     }
 
     /// Creates and resolves a case and waits until the solution is mailed. Returns the case ID and
-    /// the mail.
+    /// the email.
     func solved(_ scene: Scene) async throws -> (id: String, mail: IncomingContact) {
         let made = try await submit(scene, "1@kund.example", "Precedence: list\r\n")
         try await solve(scene, made.idText)

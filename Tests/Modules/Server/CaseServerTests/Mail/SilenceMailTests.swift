@@ -4,7 +4,7 @@ import Testing
 
 @testable import CaseServer
 
-/// Tests the mails sent to customers who don't reply to a question.
+/// Tests the emails sent to customers who don't reply to a question.
 extension MailTests {
     @Test func silentCustomerGetsAReminderAndTheCaseReturns() async throws {
         try await withNode { scene in

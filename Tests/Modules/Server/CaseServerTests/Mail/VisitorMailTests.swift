@@ -6,7 +6,7 @@ import Testing
 
 @testable import CaseServer
 
-/// Tests what the assignee of an address gets when a stranger has typed it.
+/// Tests what the holder of an address gets when a stranger has typed it.
 extension MailTests {
     /// A short run makes a quarter of the calls.
     @Test func tenThousandBeginsFromOneAddressMakeTenCasesAndNoEmail() async throws {

@@ -7,7 +7,7 @@ import TestSupport
 /// produce.
 struct ScriptedRelay: Sendable {
     /// Returns the response to a command such as `RCPT TO:<anna@kund.example>`, or to the `.` that
-    /// ends a mail. Nil selects the default response.
+    /// ends an email. Nil selects the default response.
     typealias Script = @Sendable (String) -> String?
 
     private struct Heard {
@@ -59,7 +59,7 @@ struct ScriptedRelay: Sendable {
 
     var address: String { "127.0.0.1:\(channel.localAddress?.port ?? 0)" }
     var commands: [String] { heard.withLock { $0.commands } }
-    /// All mails received, whether accepted or refused, with LF line endings.
+    /// All emails received, whether accepted or refused, with LF line endings.
     var mails: [String] { heard.withLock { $0.mails } }
     /// The recipient of each of `mails`. The order of `commands` does not tell, because
     /// connections overlap.
