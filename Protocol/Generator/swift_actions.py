@@ -49,7 +49,7 @@ class Argument:
         return f"{self.name}: {self.type}{'?' * (self.is_enumeration and not self.is_asked)}{self.default}"
 
     def declaration(self):
-        text = paragraphs(self.field.doc)[0].replace(" Required.", "")
+        text = paragraphs(self.field.doc)[0]
         text += " Use - for standard input." * self.is_text
         text += " Write 2030-01-31, '2030-01-31 08:00', or a duration such as 2h." * (self.type == "Int64")
         text = literal(text)[:-1] + f" One of: \\({self.type}.choices)." * self.is_enumeration + '"'
@@ -129,7 +129,7 @@ class Action:
         texts = {"commandName": self.verb, "abstract": abstract, "discussion": "\n\n".join(rest + ["EXAMPLES" + examples] * bool(examples))}
         body = listed("static let configuration = CommandConfiguration(", [f"{name}: {literal(text)}" for name, text in texts.items() if text])
         if text := self.text:
-            help = paragraphs(text.field.doc)[0].replace(" Required.", "") if text.option == text.name else f"The {text.option}."
+            help = paragraphs(text.field.doc)[0] if text.option == text.name else f"The {text.option}."
             body += [f"static let textHelp = {literal(help)}", f"static let isTextRequired = {literal(text.is_asked)}"]
         if "verb" in self.row.custom:
             return block(f"extension {self.command}{': TextCommand' * bool(text)} {{", body)

@@ -52,7 +52,7 @@ def test_every_key_that_a_comment_names_exists(generator, documents):
     """A comment must not keep a field's former name, or name one that JSON lacks."""
     types = generator("json_types")
     known = {field.name for name in types.MESSAGES for field in types.fields(name)} | {value for name in types.ENUMS for _, value, _ in types.values(name)}
-    known |= {"invalid_argument", "not_found"}
+    known |= {"own_address", "quoted_lines", "sender_warning", "sent_at", "sent_via"}  # Entry.interaction is a map, which has these.
     named = re.findall(r"<code>(?:([A-Z]\w+)\.(\w+)|([a-z]+_[a-z_]+))</code>", html.unescape(documents["referenceBody"] + documents["clusterReferenceBody"]))
     assert not {f"{message}.{field}" if message else key for message, field, key in named
                 if (key not in known if key else message not in types.MESSAGES or field not in [found.name for found in types.fields(message)])}

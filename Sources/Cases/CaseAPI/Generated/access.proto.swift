@@ -2,7 +2,7 @@
 
 import Primitives
 
-/// No options.
+/// Has no fields.
 public struct WelcomeRequest: Hashable, Sendable, CallMessage {
     public init() {}
 
@@ -15,7 +15,7 @@ public struct WelcomeRequest: Hashable, Sendable, CallMessage {
 
 /// The facts about a help desk that anybody may know.
 public struct WelcomeResponse: Hashable, Sendable, CallMessage {
-    /// The name by which customers know the company. May be empty.
+    /// The name by which customers know the company.
     public var company: String = ""
     /// True if sign-in links can be emailed: there is a mailbox or a relay, and a `public-url`.
     public var emailsLinks: Bool = false
@@ -47,13 +47,13 @@ public struct WelcomeResponse: Hashable, Sendable, CallMessage {
 public struct SetUpRequest: Hashable, Sendable, CallMessage {
     /// A retry with the same key returns the same token. Use at least 16 random bytes.
     public var idempotencyKey: String = ""
-    /// The text after `#` in the setup link that `casenode` prints. Required.
+    /// The text after `#` in the setup link that `casenode` prints.
     public var secret: String = ""
-    /// The person's name. Required.
+    /// The person's name.
     public var displayName: String = ""
-    /// The person's email address. Required.
+    /// The person's email address.
     public var email: String = ""
-    /// The company's name, for the setting `company-name`. Required.
+    /// The company's name, for the setting `company-name`.
     public var company: String = ""
     /// The code for the setting `language`. Empty keeps the setting.
     public var language: String = ""
@@ -91,12 +91,12 @@ public struct SetUpRequest: Hashable, Sendable, CallMessage {
 
 /// A request for a sign-in link.
 public struct RequestLinkRequest: Hashable, Sendable, CallMessage {
-    /// The address that gets the link. Required.
+    /// The address that gets the link.
     public var email: String = ""
     /// If true, the link opens the cases of the customer with this address. If false, it signs in the
     /// staff member with this address.
     public var forCustomer: Bool = false
-    /// The email's language, such as "sv". Empty selects the company's.
+    /// The email's language, such as "sv". Leave it out for the company's.
     public var language: String = ""
 
     public init() {}
@@ -129,7 +129,7 @@ public struct RequestLinkResponse: Hashable, Sendable, CallMessage {
 
 /// A request for the account of a sign-in link.
 public struct DescribeLinkRequest: Hashable, Sendable, CallMessage {
-    /// The text after `#` in the link. Required.
+    /// The text after `#` in the link.
     public var secret: String = ""
 
     public init() {}
@@ -149,7 +149,7 @@ public struct DescribeLinkRequest: Hashable, Sendable, CallMessage {
 public struct LinkAccount: Hashable, Sendable, CallMessage {
     /// The account's display name, or else its name. Empty for a customer's emailed link.
     public var displayName: String = ""
-    /// The account's email address. May be empty.
+    /// The account's email address.
     public var email: String = ""
 
     public init() {}
@@ -171,7 +171,7 @@ public struct LinkAccount: Hashable, Sendable, CallMessage {
 public struct OpenLinkRequest: Hashable, Sendable, CallMessage {
     /// A retry with the same key succeeds again. Pass the same key to Directory.SignIn.
     public var idempotencyKey: String = ""
-    /// The text after `#` in the link. Required.
+    /// The text after `#` in the link.
     public var secret: String = ""
 
     public init() {}

@@ -4,11 +4,11 @@ import Primitives
 
 /// A question, as a text or as a case.
 public struct SuggestRequest: Hashable, Sendable, CallMessage {
-    /// The question. Only its first 2,048 bytes count, and no quoted mail or signature.
+    /// The question. Only its first 2,048 bytes count, and no quoted email or signature.
     public var text: String = ""
     /// Instead of `text`: a case that the caller may read. Not for customers.
     package var caseIDText: String = ""
-    /// The most articles to return, from 1 to 20. 0 selects the default of 3.
+    /// The most articles to return, from 1 to 20. The default is 3.
     public var limit: UInt32 = 0
     /// True to get the result that a customer would get.
     public var publicOnly: Bool = false
@@ -49,7 +49,7 @@ public struct Suggestions: Hashable, Sendable, CallMessage {
     public var articles: [Suggestion] = []
     /// The way in which the scores were computed.
     public var scoring: Scoring?
-    /// For a case: the customer's words that were matched, without quoted mail or signature.
+    /// For a case: the customer's words that were matched, without quoted email or signature.
     public var question: String = ""
     /// The number of articles that were compared.
     public var articleCount: UInt32 = 0
@@ -75,13 +75,13 @@ public struct Suggestions: Hashable, Sendable, CallMessage {
 
 /// An article that matches a question.
 public struct Suggestion: Hashable, Sendable, CallMessage {
-    /// The article's ID.
+    /// The article's slug.
     public var slug: String = ""
     /// The article's title.
     public var title: String = ""
     /// The article's version.
     public var version: UInt64 = 0
-    /// The article's language as a code, such as `sv`. May be empty.
+    /// The article's language as a code, such as `sv`.
     public var language: String = ""
     /// True if customers may read the article.
     public var `public`: Bool = false
@@ -142,11 +142,11 @@ public struct EvaluateRequest: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "questions"] }
 }
 
-/// A question whose right article is known.
+/// A question whose correct article is known.
 public struct KnownQuestion: Hashable, Sendable, CallMessage {
     /// The question, as in `SuggestRequest.text`.
     public var text: String = ""
-    /// The right article's ID. If no article has it, no suggestion is right.
+    /// The correct article's slug. If no article has it, no suggestion is correct.
     public var article: String = ""
 
     public init() {}
@@ -176,7 +176,7 @@ public struct EvaluateResponse: Hashable, Sendable, CallMessage {
     public var hasEndpoint: Bool = false
     /// The number of articles whose embedding this node does not have yet.
     public var embeddingsMissing: UInt32 = 0
-    /// The reason why the endpoint's last call failed, in English. Empty if it succeeded.
+    /// The reason why the endpoint's last call failed, in English. Null if it succeeded.
     public var endpointError: String = ""
 
     public init() {}
@@ -202,11 +202,11 @@ public struct EvaluateResponse: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "outcomes", 2: "scoring", 4: "article_count", 5: "has_endpoint", 6: "embeddings_missing", 7: "endpoint_error"] }
 }
 
-/// The place that a question's right article got.
+/// The rank that a question's correct article got.
 public struct QuestionOutcome: Hashable, Sendable, CallMessage {
-    /// True if the right article exists.
+    /// True if the correct article exists.
     public var hasArticle: Bool = false
-    /// The right article's place among the suggestions, from 1 to 3. 0 if it is not among them.
+    /// The correct article's rank among the suggestions, from 1 to 3. 0 if it is not among them.
     public var rank: UInt32 = 0
     /// True if the question got any suggestion.
     public var isOffered: Bool = false
@@ -232,7 +232,7 @@ public struct QuestionOutcome: Hashable, Sendable, CallMessage {
 public struct DraftRequest: Hashable, Sendable, CallMessage {
     /// A case that the caller may read.
     package var caseIDText: String = ""
-    /// The IDs of at most three public articles to draft from. Without any, the three that match the
+    /// The slugs of at most three public articles to draft from. Without any, the three that match the
     /// customer's last message best.
     public var articles: [String] = []
 
@@ -325,7 +325,7 @@ public struct TextPart: Hashable, Sendable, CallMessage {
     public var text: String = ""
     /// True for a number, a date, an address or a link that stands in no source.
     public var isUnsupported: Bool = false
-    /// If the piece is a citation such as `[2]`: the source's number. Else 0.
+    /// If the piece is a citation such as `[2]`: the source's number. Else null.
     public var source: UInt32 = 0
 
     public init() {}
@@ -349,7 +349,7 @@ public struct TextPart: Hashable, Sendable, CallMessage {
 public struct DraftSource: Hashable, Sendable, CallMessage {
     /// The number by which the draft cites the article, from 1.
     public var number: UInt32 = 0
-    /// The article's ID.
+    /// The article's slug.
     public var slug: String = ""
     /// The article's title.
     public var title: String = ""
@@ -408,7 +408,7 @@ public struct TestEndpointsResponse: Hashable, Sendable, CallMessage {
 public struct EndpointTest: Hashable, Sendable, CallMessage {
     /// The setting with the endpoint's URL: `embedding-url` or `model-url`.
     public var setting: String = ""
-    /// The reason why the request failed, in English. Empty if it succeeded.
+    /// The reason why the request failed, in English. Null if it succeeded.
     public var error: String = ""
     /// The time that the request took, in milliseconds.
     public var milliseconds: UInt32 = 0

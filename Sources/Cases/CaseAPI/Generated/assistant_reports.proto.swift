@@ -40,7 +40,7 @@ public enum AssistedKind: UInt8, ProtoEnumeration {
 
 /// The period of a report.
 public struct AssistantReportRequest: Hashable, Sendable, CallMessage {
-    /// The number of days, at most 366. 0 selects 30.
+    /// The number of days, at most 366. The default is 30.
     public var days: UInt32 = 0
 
     public init() {}
@@ -58,7 +58,7 @@ public struct AssistantReportRequest: Hashable, Sendable, CallMessage {
 
 /// A period, and a page of a list about it.
 public struct AssistantListRequest: Hashable, Sendable, CallMessage {
-    /// The number of days, at most 366. 0 selects 30.
+    /// The number of days, at most 366. The default is 30.
     public var days: UInt32 = 0
     /// The most items on the page, from 1 to 500. The default is 500.
     public var pageSize: UInt32 = 0
@@ -181,9 +181,9 @@ public struct HandOverCount: Hashable, Sendable, CallMessage {
 
 /// The use of one article.
 public struct ArticleCounts: Hashable, Sendable, CallMessage {
-    /// The article's ID.
+    /// The article's slug.
     public var slug: String = ""
-    /// Its title. Empty if the article has been removed.
+    /// Its title. Null if the article has been removed.
     public var title: String = ""
     /// The cases in which an AI agent offered it.
     public var answered: UInt64 = 0
@@ -241,11 +241,11 @@ public struct ArticleCountsResponse: Hashable, Sendable, CallMessage {
 
 /// Selects the cases behind a number.
 public struct AssistedCasesRequest: Hashable, Sendable, CallMessage {
-    /// The number of days, at most 366. 0 selects 30.
+    /// The number of days, at most 366. The default is 30.
     public var days: UInt32 = 0
-    /// The number. Required.
+    /// The report's number whose cases are listed.
     public var kind: AssistedKind?
-    /// The ID of an article, for its own number.
+    /// The slug of an article, for its own number.
     public var article: String = ""
     /// Selects the hand-overs for one reason. Not together with `article`.
     public var reason: HandOverReason?
@@ -281,7 +281,7 @@ public struct AssistedCasesRequest: Hashable, Sendable, CallMessage {
 public struct AssistedCasesResponse: Hashable, Sendable, CallMessage {
     /// The cases, newest first.
     public var cases: [Case] = []
-    /// The token for the next page. Empty at the end.
+    /// The `page_token` of the next page. Null on the last page.
     public var nextPageToken: String = ""
 
     public init() {}
@@ -347,7 +347,7 @@ public struct QuestionGroup: Hashable, Sendable, CallMessage {
 public struct OpenQuestion: Hashable, Sendable, CallMessage {
     /// The case.
     package var caseIDText: String = ""
-    /// The number of the history entry that holds the question.
+    /// The number of the entry that holds the question.
     public var entry: UInt64 = 0
     /// The beginning of the question, on one line.
     public var text: String = ""

@@ -6,9 +6,9 @@ import Primitives
 public enum RestoreStage: UInt8, ProtoEnumeration {
     public typealias RawValue = UInt8
 
-    /// People can work, but no mailbox is read, no timer fires and no mail leaves.
+    /// People can work, but no mailbox is read, no timer fires and no email leaves.
     case closed = 1
-    /// The cluster is rereading its mailboxes. Afterwards, timers and outgoing mail resume
+    /// The cluster is rereading its mailboxes. Afterwards, timers and outgoing email resume
     /// automatically.
     case opening = 2
     /// The cluster is a read-only copy for looking up data. It cannot be switched to normal operation.
@@ -27,11 +27,11 @@ public enum RestoreStage: UInt8, ProtoEnumeration {
 public struct BackupTarget: Hashable, Sendable, ProtoMessage {
     /// `s3://BUCKET/FOLDER`, or the absolute path of a directory that all nodes see.
     public var location: String
-    /// The S3 server's URL. Empty means Amazon's server for the region.
+    /// The S3 server's URL. Null means Amazon's server for the region.
     public var endpoint: String
-    /// The S3 region. Empty means us-east-1.
+    /// The S3 region. Null means us-east-1.
     public var region: String
-    /// The ID of the S3 access key. If it is empty, each node finds credentials in its own environment,
+    /// The ID of the S3 access key. If it is null, each node finds credentials in its own environment,
     /// and renews them.
     public var accessKey: String
 
@@ -72,7 +72,9 @@ public struct BackupTarget: Hashable, Sendable, ProtoMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "location", 2: "endpoint", 3: "region", 4: "access_key"] }
 }
 
+/// The place and the options of a backup.
 public struct CreateBackupRequest: Hashable, Sendable, CallMessage {
+    /// The place that keeps the backup.
     public var target: BackupTarget = .init()
     /// The secret of the S3 access key.
     public var secret: String = ""
@@ -110,6 +112,7 @@ public struct CreateBackupRequest: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "target", 2: "secret", 3: "key", 4: "keep_ms", 5: "encrypt", 6: "session_token"] }
 }
 
+/// A copy of the rescue file to check.
 public struct RescueFileRequest: Hashable, Sendable, CallMessage {
     /// The text of a copy of `rescue.json`.
     public var content: String = ""
@@ -127,6 +130,7 @@ public struct RescueFileRequest: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "content"] }
 }
 
+/// Has no fields.
 public struct BackupRequest: Hashable, Sendable, CallMessage {
     public init() {}
 
@@ -139,14 +143,15 @@ public struct BackupRequest: Hashable, Sendable, CallMessage {
 
 /// A test restore that verifies the backup.
 public struct BackupDrill: Hashable, Sendable, ProtoMessage {
+    /// The time at which the test restore began.
     public var startedAt: Timestamp
-    /// The time at which the test restore finished, or 0 while it runs.
+    /// The time at which the test restore finished, or null while it runs.
     public var finishedAt: Timestamp
     /// The number of shards that are restored and verified.
     public var shards: UInt32
     /// The number of cases whose audit chain is intact.
     public var cases: UInt64
-    /// The reason why the test restore failed. Empty unless it failed.
+    /// The reason why the test restore failed. Null unless it failed.
     public var error: String
     /// True if the backup itself is damaged, rather than out of reach.
     public var foundDamage: Bool
@@ -207,7 +212,9 @@ public struct BackupDrill: Hashable, Sendable, ProtoMessage {
 
 /// The reason why a node can't write to the backup.
 public struct BackupProblem: Hashable, Sendable, ProtoMessage {
+    /// The node's ID.
     public var nodeID: NodeID
+    /// The cause.
     public var reason: String
 
     public init(
@@ -237,6 +244,7 @@ public struct BackupProblem: Hashable, Sendable, ProtoMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node_id", 2: "reason"] }
 }
 
+/// The state of the backup.
 public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var target: BackupTarget?
@@ -302,11 +310,12 @@ public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
 
     var box: Box<Fields>
 
-    /// Absent if the cluster has no backup.
+    /// The place that keeps the backup. Null if the cluster has none.
     public var target: BackupTarget? {
         get { box.value.target }
         _modify { Box.makeUnique(&box); yield &box.value.target }
     }
+    /// True if the backup is encrypted.
     public var encrypted: Bool {
         get { box.value.encrypted }
         _modify { Box.makeUnique(&box); yield &box.value.encrypted }
@@ -332,15 +341,17 @@ public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.groupsCopied }
         _modify { Box.makeUnique(&box); yield &box.value.groupsCopied }
     }
-    /// The earliest and the latest time that can be restored.
+    /// The earliest time that can be restored.
     package var restorableFromMs: Int64 {
         get { box.value.restorableFromMs }
         _modify { Box.makeUnique(&box); yield &box.value.restorableFromMs }
     }
+    /// The latest time that can be restored.
     package var restorableUntilMs: Int64 {
         get { box.value.restorableUntilMs }
         _modify { Box.makeUnique(&box); yield &box.value.restorableUntilMs }
     }
+    /// The nodes that can't write to the backup.
     public var problems: [BackupProblem] {
         get { box.value.problems }
         _modify { Box.makeUnique(&box); yield &box.value.problems }
@@ -361,11 +372,12 @@ public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.verifiedAtMs }
         _modify { Box.makeUnique(&box); yield &box.value.verifiedAtMs }
     }
-    /// Some times between these two can't be restored, because the target was away for too long.
+    /// The start of a period that can't be restored, because the target was away for too long.
     package var gapFromMs: Int64 {
         get { box.value.gapFromMs }
         _modify { Box.makeUnique(&box); yield &box.value.gapFromMs }
     }
+    /// The end of that period.
     package var gapUntilMs: Int64 {
         get { box.value.gapUntilMs }
         _modify { Box.makeUnique(&box); yield &box.value.gapUntilMs }
@@ -400,10 +412,11 @@ public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "target", 2: "encrypted", 3: "keep_ms", 4: "requested_at", 5: "groups", 6: "groups_copied", 7: "restorable_from", 8: "restorable_until", 9: "problems", 10: "drill_requested_at", 11: "drill", 12: "verified_at", 13: "gap_from", 14: "gap_until", 15: "damaged_before", 20: "lost_attachments", 400: "drill_running"] }
 }
 
+/// The options for opening a restored cluster.
 public struct OpenRequest: Hashable, Sendable, CallMessage {
     /// If true, the call returns its report but changes nothing.
     public var dryRun: Bool = false
-    /// If true, sends the mails that were still unsent in the restored data. By default they are
+    /// If true, sends the emails that were still unsent in the restored data. By default they are
     /// marked as failed, because the original cluster may have sent them already.
     public var sendWaiting: Bool = false
 
@@ -422,15 +435,16 @@ public struct OpenRequest: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "dry_run", 2: "send_waiting"] }
 }
 
+/// The work that a restored cluster takes up when it is opened.
 public struct OpenResponse: Hashable, Sendable, CallMessage {
     /// The cluster's restore stage after the call.
     public var stage: RestoreStage?
-    /// The point in time that was restored. Changes from this time on may be missing. 0 if the cluster
-    /// was never restored.
+    /// The point in time that was restored. Changes from this time on may be missing. Null if the
+    /// cluster was never restored.
     package var restoredToMs: Int64 = 0
-    /// The number of mails that were still unsent in the restored data.
+    /// The number of emails that were still unsent in the restored data.
     public var waitingEmails: UInt64 = 0
-    /// The number of mails that were written since the restore.
+    /// The number of emails that were written since the restore.
     public var newEmails: UInt64 = 0
     /// The number of overdue timers that close a case, send a reminder or erase a case. They are
     /// delayed until one day after the cluster is opened.

@@ -6,10 +6,10 @@ import Primitives
 public struct Brand: Hashable, Sendable, CallMessage {
     /// The setting `brand-color`, as `#rrggbb` in lower case.
     public var color: String = ""
-    /// The logo's path at the desk, such as `/brand/logo/1f0c6e2a9b3d4c5e`. Each logo has a path of its
-    /// own. Empty if there is no logo.
+    /// The logo's path at the desk, such as `/brand/logo/1f0c6e2a9b3d4c5e`. Each logo has a path of
+    /// its own. Null if there is no logo.
     public var logo: String = ""
-    /// The setting `website`: the company's own site, an `http` or `https` URL. May be empty.
+    /// The setting `website`: the company's own site, an `http` or `https` URL.
     public var website: String = ""
 
     public init() {}
@@ -31,7 +31,7 @@ public struct Brand: Hashable, Sendable, CallMessage {
 
 /// Replaces or removes the logo.
 public struct SetLogoRequest: Hashable, Sendable, CallMessage {
-    /// Makes retries safe. See CreateRequest.idempotency_key.
+    /// Makes retries safe: the same request with the same key takes effect once.
     public var idempotencyKey: String = ""
     /// A PNG, JPEG, GIF or WebP file of at most 256 KiB. Empty removes the logo.
     public var content: [UInt8] = []
@@ -51,7 +51,7 @@ public struct SetLogoRequest: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "content"] }
 }
 
-/// No options.
+/// Has no fields.
 public struct GetLogoRequest: Hashable, Sendable, CallMessage {
     public init() {}
 
@@ -62,7 +62,7 @@ public struct GetLogoRequest: Hashable, Sendable, CallMessage {
     }
 }
 
-/// The company's logo. All fields are empty if there is none.
+/// The company's logo. If there is none, `path` is null.
 public struct Logo: Hashable, Sendable, CallMessage {
     /// The same as `Brand.logo`.
     public var path: String = ""

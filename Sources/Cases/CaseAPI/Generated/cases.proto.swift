@@ -25,7 +25,7 @@ public enum BulkOutcome: UInt8, ProtoEnumeration {
     }
 }
 
-/// The class of an error. The numbers are gRPC's status codes.
+/// The class of an error.
 public enum ErrorCode: UInt8, ProtoEnumeration {
     public typealias RawValue = UInt8
 
@@ -129,8 +129,8 @@ public struct CreateRequest: Hashable, Sendable, CallMessage, CustomReflectable 
 
     var box: Box<Fields>
 
-    /// The idempotency key: at most 1,000 bytes, kept for at least 24 hours. If it is empty, the
-    /// server generates one and retries are not safe.
+    /// Makes retries safe: for at least 24 hours, the same request with the same key takes effect
+    /// once.
     public var idempotencyKey: String {
         get { box.value.idempotencyKey }
         _modify { Box.makeUnique(&box); yield &box.value.idempotencyKey }
@@ -141,8 +141,8 @@ public struct CreateRequest: Hashable, Sendable, CallMessage, CustomReflectable 
         get { box.value.title }
         _modify { Box.makeUnique(&box); yield &box.value.title }
     }
-    /// The customer. A caller with a requester's token may omit it. Staff must give at least a name or
-    /// an address.
+    /// The customer, with at least a name or an email address. Only a customer's own token may leave
+    /// it out.
     public var requester: Requester? {
         get { box.value.requester }
         _modify { Box.makeUnique(&box); yield &box.value.requester }
@@ -163,7 +163,7 @@ public struct CreateRequest: Hashable, Sendable, CallMessage, CustomReflectable 
         get { box.value.message }
         _modify { Box.makeUnique(&box); yield &box.value.message }
     }
-    /// The queue of the new case. Empty selects the default queue.
+    /// The queue of the new case. Leave it out for the default queue.
     public var queue: String {
         get { box.value.queue }
         _modify { Box.makeUnique(&box); yield &box.value.queue }
@@ -173,7 +173,7 @@ public struct CreateRequest: Hashable, Sendable, CallMessage, CustomReflectable 
         get { box.value.priority }
         _modify { Box.makeUnique(&box); yield &box.value.priority }
     }
-    /// At most 64 tags.
+    /// The tags.
     public var tags: [String] {
         get { box.value.tags }
         _modify { Box.makeUnique(&box); yield &box.value.tags }
@@ -188,14 +188,13 @@ public struct CreateRequest: Hashable, Sendable, CallMessage, CustomReflectable 
         get { box.value.links }
         _modify { Box.makeUnique(&box); yield &box.value.links }
     }
-    /// If true, the caller owns the case and starts work immediately, as an agent on a call or an AI
-    /// agent does.
+    /// If true, the caller becomes the assignee and starts work at once, as an agent on a call does.
     public var assignToMe: Bool {
         get { box.value.assignToMe }
         _modify { Box.makeUnique(&box); yield &box.value.assignToMe }
     }
-    /// The files to attach, as tokens from `Upload` calls that used this idempotency key. At most 20
-    /// files and 25 MiB in total.
+    /// The tokens of the files to attach, from `Cases/UploadAttachment` with this idempotency key as
+    /// `create_key`. At most 25 MiB in total.
     public var attachments: [String] {
         get { box.value.attachments }
         _modify { Box.makeUnique(&box); yield &box.value.attachments }
@@ -297,7 +296,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         case escalate(EscalateAction)
         /// Transfer a case to another queue, with the status new.
         ///
-        /// `undo-transfer` can undo the transfer within ten minutes, unless work on the case has begun.
+        /// `undo_transfer` can undo the transfer within ten minutes, unless work on the case has begun.
         case transferToQueue(QueueAction)
         /// Transfer a case to another agent.
         case transferToAgent(AgentAction)
@@ -367,10 +366,10 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         case erase(ReasonAction)
         /// As a supervisor, permanently remove one message or attachment, or chosen words.
         ///
-        /// With a message go its raw email and a title that came from it, and an unsent email is not sent.
-        /// Words are overwritten with X in every text of the case and of the cases merged with it, also in
-        /// quotations, and the raw emails that hold them go. The audit trail is kept. A follow-up, and a
-        /// case that was split off, are not changed.
+        /// With a message go its original email and a title that came from it, and an unsent email is
+        /// not sent. Words are overwritten with X in every text of the case and of the cases merged with
+        /// it, also in quotations, and the original emails that hold them go. The audit trail is kept. A
+        /// follow-up, and a case that was split off, are not changed.
         case redact(RedactAction)
         /// Change a case's fields, tags, queue and assignee; the others keep their values.
         ///
@@ -385,9 +384,9 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         /// Set the role of another sender in a case.
         ///
         /// Email from a `customer` (the customer at another address) or a `participant` can change the
-        /// case's status. Participants also get a copy of each reply. Email from a `machine` is stored as
-        /// notes. `other` clears the role. The role applies to the case and its follow-ups, and gives no
-        /// access.
+        /// case's status. Participants also get a copy of each reply. Email from a `automated` is stored
+        /// as notes. `other` clears the role. The role applies to the case and its follow-ups, and gives
+        /// no access.
         case markSender(Sender)
         /// Create a new, linked case from one incoming message.
         ///
@@ -404,7 +403,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         /// It returns to its assignee, or else to its queue. An archived case gets a follow-up, to which the
         /// result refers. Messages that came meanwhile stay on the other case, and can be split off.
         case undoMerge(UndoMergeAction)
-        /// As a reviewer or supervisor, rate a case and add remarks. The customer sees neither.
+        /// As a reviewer or supervisor, rate a case and add a comment. The customer sees neither.
         case review(Review)
     }
 
@@ -560,19 +559,19 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         get { box.value.action }
         _modify { Box.makeUnique(&box); yield &box.value.action }
     }
-    /// The idempotency key: at most 1,000 bytes, kept for at least 24 hours. If it is empty, the
-    /// server generates one and retries are not safe.
+    /// Makes retries safe: for at least 24 hours, the same request with the same key takes effect
+    /// once.
     public var idempotencyKey: String {
         get { box.value.idempotencyKey }
         _modify { Box.makeUnique(&box); yield &box.value.idempotencyKey }
     }
-    /// The case's ID or number. Required.
+    /// The case's ID or number.
     package var caseIDText: String {
         get { box.value.caseIDText }
         _modify { Box.makeUnique(&box); yield &box.value.caseIDText }
     }
-    /// The case version that a staff caller last read. A stale version is refused with ABORTED. If
-    /// absent, the version is not checked.
+    /// The `version` of the case that the caller last read. If the case has another one now, the call
+    /// fails with `stale-version`. Leave it out to skip the check. Staff only.
     public var expectedVersion: UInt64? {
         get { box.value.expectedVersion }
         _modify { Box.makeUnique(&box); yield &box.value.expectedVersion }
@@ -584,42 +583,41 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         get { box.value.seenVersion }
         _modify { Box.makeUnique(&box); yield &box.value.seenVersion }
     }
-    /// CC addresses for a staff comment, question or solution, in addition to the customer's CC list.
-    /// The total is limited to 20, and the help desk's own addresses are not allowed.
+    /// Addresses to add to the case's Cc list, with an action that emails the customer. The list has
+    /// at most 20, and none of the help desk's own.
     public var cc: [String] {
         get { box.value.cc }
         _modify { Box.makeUnique(&box); yield &box.value.cc }
     }
-    /// The addresses to remove from the CC list.
+    /// The addresses to remove from the Cc list.
     public var removeCc: [String] {
         get { box.value.removeCc }
         _modify { Box.makeUnique(&box); yield &box.value.removeCc }
     }
-    /// The files to attach to the action's text, as tokens from `Upload`. At most 20 files and 25 MiB
-    /// in total.
+    /// The files to attach to the action's text, as tokens from `UploadAttachment`. At most 20 files
+    /// and 25 MiB in total.
     public var attachments: [String] {
         get { box.value.attachments }
         _modify { Box.makeUnique(&box); yield &box.value.attachments }
     }
-    /// If true, only the addresses in `cc` get a copy. An address that joined the customer's CC
-    /// list since the caller read it then gets none.
+    /// If true, only the addresses in `cc` get a copy. An address that joined the customer's Cc list
+    /// since the caller read it then gets none.
     public var replaceCc: Bool {
         get { box.value.replaceCc }
         _modify { Box.makeUnique(&box); yield &box.value.replaceCc }
     }
-    /// If true, a `comment` or `send_later` leaves the case open instead of setting it to pending.
+    /// If true, `reply` and `send_later` leave the case open instead of setting it to pending.
     public var keepOpen: Bool {
         get { box.value.keepOpen }
         _modify { Box.makeUnique(&box); yield &box.value.keepOpen }
     }
-    /// Bcc addresses for this one comment, question or solution. Only staff can read them, and they
-    /// count towards the limit of `cc`. An address that is also in Cc is removed from there.
+    /// Bcc addresses for this one email to the customer. Only staff can read them, and they count
+    /// towards the limit of `cc`. An address that is also in Cc is removed from there.
     public var bcc: [String] {
         get { box.value.bcc }
         _modify { Box.makeUnique(&box); yield &box.value.bcc }
     }
-    /// The article that a staff comment, question or solution quotes, and those that were suggested
-    /// for it.
+    /// The article that a reply quotes, and those that were suggested for it. Reports count them.
     public var articles: ArticleUse? {
         get { box.value.articles }
         _modify { Box.makeUnique(&box); yield &box.value.articles }
@@ -643,7 +641,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "case_id", 3: "expected_version", 460: "seen_version", 4: "cc", 5: "remove_cc", 6: "attachments", 7: "replace_cc", 65: "keep_open", 60: "bcc", 190: "articles", 191: "hand_over", 10: "reply", 54: "send_later", 55: "send_now", 56: "cancel_send", 44: "macro", 11: "note", 43: "draft", 18: "request_info", 52: "forward", 34: "rate", 12: "assign", 13: "accept", 14: "decline", 15: "assign_to_me", 16: "escalate", 26: "transfer_to_queue", 27: "transfer_to_agent", 28: "reassign", 48: "undo_transfer", 47: "dismiss_alert", 17: "park", 19: "wait_on_third_party", 20: "resume", 21: "resolve", 45: "no_reply_needed", 22: "accept_solution", 23: "reject_solution", 46: "mark_read", 24: "reopen", 25: "close", 42: "withdraw", 29: "delete", 39: "mark_spam", 40: "restore", 41: "erase", 57: "redact", 30: "update", 31: "add_tag", 32: "remove_tag", 33: "link", 49: "mark_sender", 50: "split", 58: "merge", 59: "undo_merge", 51: "review"] }
 
-    /// The case's ID or number. Required.
+    /// The case's ID or number.
     public var caseID: CaseID? {
         get { CaseID(caseIDText) }
         set { caseIDText = newValue?.description ?? "" }
@@ -689,7 +687,7 @@ public struct ReplyAction: Hashable, Sendable, CallMessage {
 public struct SendLaterAction: Hashable, Sendable, CallMessage {
     /// The reply.
     public var text: String = ""
-    /// The time at which the reply is sent: in the future, and at most 90 days from now. Required.
+    /// The time at which the reply is sent: in the future, and at most 90 days from now.
     package var sendAtMs: Int64 = 0
     /// If true, the reply resolves the case.
     public var resolves: Bool = false
@@ -780,9 +778,9 @@ public struct RedactAction: Hashable, Sendable, CallMessage {
 
 /// Asks where `RedactAction.words` would remove something.
 public struct PreviewRedactionRequest: Hashable, Sendable, CallMessage {
-    /// The case's ID or number. Required.
+    /// The case's ID or number.
     package var caseIDText: String = ""
-    /// See `RedactAction.words`. Required.
+    /// See `RedactAction.words`.
     public var words: [String] = []
 
     public init() {}
@@ -799,7 +797,7 @@ public struct PreviewRedactionRequest: Hashable, Sendable, CallMessage {
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "words"] }
 
-    /// The case's ID or number. Required.
+    /// The case's ID or number.
     public var caseID: CaseID? {
         get { CaseID(caseIDText) }
         set { caseIDText = newValue?.description ?? "" }
@@ -810,7 +808,7 @@ public struct PreviewRedactionRequest: Hashable, Sendable, CallMessage {
 public struct RedactionPreview: Hashable, Sendable, CallMessage {
     /// The number of places. The text and the HTML of one email count once.
     public var matches: UInt32 = 0
-    /// The number of raw emails, chats and call records that would be deleted.
+    /// The number of original emails, chats and call records that would be deleted.
     public var originals: UInt32 = 0
     /// The first 50 places.
     public var excerpts: [RedactionExcerpt] = []
@@ -836,7 +834,7 @@ public struct RedactionPreview: Hashable, Sendable, CallMessage {
 public struct RedactionExcerpt: Hashable, Sendable, CallMessage {
     /// The case.
     package var caseIDText: String = ""
-    /// The number of the history entry.
+    /// The number of the entry.
     public var entry: UInt64 = 0
     /// The words, and the text around them.
     public var text: [TextRun] = []
@@ -884,7 +882,7 @@ public struct SplitAction: Hashable, Sendable, CallMessage {
 
 /// The arguments for merging a case into another one.
 public struct MergeAction: Hashable, Sendable, CallMessage {
-    /// The ID or number of the case that goes on. It must not be closed. Required.
+    /// The ID or number of the case that goes on. It must not be closed.
     package var intoText: String = ""
 
     public init() {}
@@ -899,7 +897,7 @@ public struct MergeAction: Hashable, Sendable, CallMessage {
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "into"] }
 
-    /// The ID or number of the case that goes on. It must not be closed. Required.
+    /// The ID or number of the case that goes on. It must not be closed.
     public var into: CaseID {
         get { CaseID(intoText) ?? .zero }
         set { intoText = newValue.description }
@@ -1063,7 +1061,7 @@ public struct QuestionAction: Hashable, Sendable, CallMessage {
 
 /// An action that takes a reason.
 public struct ReasonAction: Hashable, Sendable, CallMessage {
-    /// The reason. May be empty.
+    /// The reason.
     public var reason: String = ""
 
     public init() {}
@@ -1081,9 +1079,9 @@ public struct ReasonAction: Hashable, Sendable, CallMessage {
 
 /// An action that targets an agent.
 public struct AgentAction: Hashable, Sendable, CallMessage {
-    /// The agent's name in the directory. Required.
+    /// The agent's user name.
     public var agent: String = ""
-    /// The reason. May be empty.
+    /// The reason.
     public var reason: String = ""
 
     public init() {}
@@ -1103,9 +1101,9 @@ public struct AgentAction: Hashable, Sendable, CallMessage {
 
 /// An action that targets a queue.
 public struct QueueAction: Hashable, Sendable, CallMessage {
-    /// The queue's name in the directory. Required.
+    /// The queue's name.
     public var queue: String = ""
-    /// The reason. May be empty.
+    /// The reason.
     public var reason: String = ""
 
     public init() {}
@@ -1125,11 +1123,11 @@ public struct QueueAction: Hashable, Sendable, CallMessage {
 
 /// The arguments for escalating a case.
 public struct EscalateAction: Hashable, Sendable, CallMessage {
-    /// The reason. May be empty.
+    /// The reason.
     public var reason: String = ""
-    /// The target of the escalation. Required.
+    /// The target of the escalation.
     public var target: EscalationTarget?
-    /// A hand-over summary, kept as an internal note; may be empty.
+    /// A hand-over summary, kept as an internal note.
     public var summary: String = ""
 
     public init() {}
@@ -1151,7 +1149,7 @@ public struct EscalateAction: Hashable, Sendable, CallMessage {
 
 /// The arguments for putting a case on hold.
 public struct ParkAction: Hashable, Sendable, CallMessage {
-    /// The reason. May be empty.
+    /// The reason.
     public var reason: String = ""
     /// The time at which the case resumes by itself.
     package var untilMs: Int64 = 0
@@ -1171,9 +1169,9 @@ public struct ParkAction: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "reason", 2: "until"] }
 }
 
-/// Proposes a solution.
+/// The arguments for resolving a case.
 public struct ResolveAction: Hashable, Sendable, CallMessage {
-    /// The resolution note, for staff. Optional.
+    /// The resolution note, for staff.
     public var note: String = ""
     /// The message to the customer. It is required if the customer has had no reply yet, in writing or
     /// by phone. It is also required if their last message rejected a solution.
@@ -1194,19 +1192,20 @@ public struct ResolveAction: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "note", 2: "message"] }
 }
 
-/// Changes to a case's fields. Absent fields stay unchanged.
+/// Changes to a case. A key that is left out keeps its value.
 public struct UpdateAction: Hashable, Sendable, CallMessage {
     /// The title.
     public var title: String?
     /// The requester's name.
     public var requesterName: String?
-    /// The requester's address.
+    /// The requester's email address.
     public var requesterEmail: String?
     /// The requester's phone number.
     public var requesterPhone: String?
-    /// The new priority. Unset leaves it unchanged. Staff only.
+    /// The new priority. Staff only.
     public var priority: Priority?
-    /// The custom fields to set. Each needs a `CustomField`. An empty value removes it. Staff only.
+    /// The custom fields to set, by name. Each needs a `CustomField`. Null or an empty text clears
+    /// one. Staff only.
     public var fields: [NamedValue] = []
     /// The case's ID in another system. It alone can also be changed on a closed or archived case. Staff
     /// only.
@@ -1566,7 +1565,7 @@ public struct ReassignAllResponse: Hashable, Sendable, CallMessage {
 
 /// Identifies a case.
 public struct GetRequest: Hashable, Sendable, CallMessage {
-    /// The case's ID or number. Required.
+    /// The case's ID or number.
     package var caseIDText: String = ""
 
     public init() {}
@@ -1581,7 +1580,7 @@ public struct GetRequest: Hashable, Sendable, CallMessage {
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id"] }
 
-    /// The case's ID or number. Required.
+    /// The case's ID or number.
     public var caseID: CaseID? {
         get { CaseID(caseIDText) }
         set { caseIDText = newValue?.description ?? "" }
@@ -1590,9 +1589,9 @@ public struct GetRequest: Hashable, Sendable, CallMessage {
 
 /// A visitor's report of what the chat has shown.
 public struct MarkSeenRequest: Hashable, Sendable, CallMessage {
-    /// The case's ID or number. Required.
+    /// The case's ID or number.
     package var caseIDText: String = ""
-    /// The number of the last history entry that was shown.
+    /// The number of the last entry that was shown.
     public var through: UInt64 = 0
 
     public init() {}
@@ -1609,7 +1608,7 @@ public struct MarkSeenRequest: Hashable, Sendable, CallMessage {
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "through"] }
 
-    /// The case's ID or number. Required.
+    /// The case's ID or number.
     public var caseID: CaseID? {
         get { CaseID(caseIDText) }
         set { caseIDText = newValue?.description ?? "" }
@@ -1629,7 +1628,7 @@ public struct ChatResponse: Hashable, Sendable, CallMessage {
 
 /// A request for the people whom a note can mention.
 public struct MentionableRequest: Hashable, Sendable, CallMessage {
-    /// The case's ID or number. Required.
+    /// The case's ID or number.
     package var caseIDText: String = ""
     /// The beginning of a name, or of a word of a display name, in any letter case. At most 320 bytes.
     /// Empty matches everybody.
@@ -1649,7 +1648,7 @@ public struct MentionableRequest: Hashable, Sendable, CallMessage {
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "query"] }
 
-    /// The case's ID or number. Required.
+    /// The case's ID or number.
     public var caseID: CaseID? {
         get { CaseID(caseIDText) }
         set { caseIDText = newValue?.description ?? "" }
@@ -1676,9 +1675,9 @@ public struct MentionableResponse: Hashable, Sendable, CallMessage {
 
 /// A report that the caller has read their mention.
 public struct ReadMentionRequest: Hashable, Sendable, CallMessage {
-    /// The case's ID or number. Required.
+    /// The case's ID or number.
     package var caseIDText: String = ""
-    /// The number of the last history entry that was shown. A later mention stays. 0 stands for all.
+    /// The number of the last entry that was shown. A later mention stays. 0 stands for all.
     public var through: UInt64 = 0
 
     public init() {}
@@ -1695,7 +1694,7 @@ public struct ReadMentionRequest: Hashable, Sendable, CallMessage {
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "through"] }
 
-    /// The case's ID or number. Required.
+    /// The case's ID or number.
     public var caseID: CaseID? {
         get { CaseID(caseIDText) }
         set { caseIDText = newValue?.description ?? "" }
@@ -1782,12 +1781,10 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
 
     var box: Box<Fields>
 
-    /// The statuses to match. Empty matches all except deleted. Only supervisors can list deleted
-    /// cases, and only while those cases can be restored.
+    /// The statuses to match. By default all match except `deleted`, which only supervisors can list.
     ///
-    /// In a work list, an empty value also excludes archived cases. A request is a work list if it
-    /// filters by queue, team or assignee, or sorts in queue, deadline or work order. A request with
-    /// `words` or `requester` is never a work list.
+    /// A list by `queue`, `team` or `assignee`, or in the order `queue`, `due` or `work`, by default
+    /// also leaves out `archived`, unless it has a `query` or a `requester`.
     public var statuses: [CaseStatus] {
         get { box.value.statuses }
         _modify { Box.makeUnique(&box); yield &box.value.statuses }
@@ -1807,7 +1804,7 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.assignee }
         _modify { Box.makeUnique(&box); yield &box.value.assignee }
     }
-    /// Matches only cases of the requester with this user ID.
+    /// Matches only cases whose `Requester.identity` is this one.
     public var requester: String {
         get { box.value.requester }
         _modify { Box.makeUnique(&box); yield &box.value.requester }
@@ -1817,18 +1814,18 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.tag }
         _modify { Box.makeUnique(&box); yield &box.value.tag }
     }
-    /// The sort order. Defaults to newest first, or to active cases first if `words` or `requester` is
+    /// The sort order. Defaults to newest first, or to active cases first if `query` or `requester` is
     /// set.
     public var order: ListOrder? {
         get { box.value.order }
         _modify { Box.makeUnique(&box); yield &box.value.order }
     }
-    /// The page size, from 1 to 500. 0 selects the default of 50.
+    /// The page size, from 1 to 500. The default is 50.
     public var pageSize: UInt32 {
         get { box.value.pageSize }
         _modify { Box.makeUnique(&box); yield &box.value.pageSize }
     }
-    /// The token from the previous page. It stays valid when cases change.
+    /// The `next_page_token` of the previous page. It stays valid when cases change.
     public var pageToken: String {
         get { box.value.pageToken }
         _modify { Box.makeUnique(&box); yield &box.value.pageToken }
@@ -1838,8 +1835,8 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.priorities }
         _modify { Box.makeUnique(&box); yield &box.value.priorities }
     }
-    /// Matches only cases with an unread closing comment from the customer. See `Case.unread`. Staff
-    /// only.
+    /// Matches only cases with an unread closing comment from the customer. See
+    /// `Case.has_unread_feedback`. Staff only.
     public var hasUnreadFeedback: Bool {
         get { box.value.hasUnreadFeedback }
         _modify { Box.makeUnique(&box); yield &box.value.hasUnreadFeedback }
@@ -1849,8 +1846,7 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.updatedSinceMs }
         _modify { Box.makeUnique(&box); yield &box.value.updatedSinceMs }
     }
-    /// Matches only cases for which this supervisor was alerted to help. "me" means the caller. Staff
-    /// only.
+    /// Matches only cases with an active alert to this supervisor. "me" means the caller. Staff only.
     public var alerted: String {
         get { box.value.alerted }
         _modify { Box.makeUnique(&box); yield &box.value.alerted }
@@ -1874,12 +1870,14 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.inCall }
         _modify { Box.makeUnique(&box); yield &box.value.inCall }
     }
-    /// Matches only cases with an unread @mention of the caller. Staff only. It does not go with a watch.
+    /// Matches only cases with an unread @mention of the caller. Staff only. A gRPC watch can't have
+    /// it.
     public var mentionsMe: Bool {
         get { box.value.mentionsMe }
         _modify { Box.makeUnique(&box); yield &box.value.mentionsMe }
     }
-    /// Matches only cases with exactly this `Case.external_id`. Staff only. It does not go with a watch.
+    /// Matches only cases with exactly this `Case.external_id`. Staff only. A gRPC watch can't have
+    /// it.
     public var externalID: String {
         get { box.value.externalID }
         _modify { Box.makeUnique(&box); yield &box.value.externalID }
@@ -1935,7 +1933,7 @@ public struct CountResponse: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "counts"] }
 }
 
-/// A request for the mails that await delivery.
+/// A request for the emails that await delivery.
 public struct ListOutboxRequest: Hashable, Sendable, CallMessage {
     /// The most emails on the page, from 1 to 500. The default is 100.
     public var pageSize: UInt32 = 0
@@ -1957,9 +1955,9 @@ public struct ListOutboxRequest: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "page_size", 2: "page_token"] }
 }
 
-/// Mails to customers that have not been delivered yet.
+/// Emails to customers that have not been delivered yet.
 public struct ListOutboxResponse: Hashable, Sendable, CallMessage {
-    /// The mails that have waited longest, oldest first.
+    /// The emails that have waited longest, oldest first.
     public var emails: [Delivery] = []
     /// The number of emails on all pages.
     public var count: UInt64 = 0
@@ -1983,9 +1981,9 @@ public struct ListOutboxResponse: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "emails", 2: "count", 3: "next_page_token"] }
 }
 
-/// Selects the mails to retry immediately.
+/// Selects the emails to retry immediately.
 public struct RetryOutboxRequest: Hashable, Sendable, CallMessage {
-    /// Retries only the mails of this case. Empty selects all cases.
+    /// Retries only the emails of this case. Leave it out for all cases.
     package var caseIDText: String = ""
 
     public init() {}
@@ -2000,16 +1998,16 @@ public struct RetryOutboxRequest: Hashable, Sendable, CallMessage {
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id"] }
 
-    /// Retries only the mails of this case. Empty selects all cases.
+    /// Retries only the emails of this case. Leave it out for all cases.
     public var caseID: CaseID? {
         get { CaseID(caseIDText) }
         set { caseIDText = newValue?.description ?? "" }
     }
 }
 
-/// The result of a request to retry mails.
+/// The result of a request to retry emails.
 public struct RetryOutboxResponse: Hashable, Sendable, CallMessage {
-    /// The number of mails being retried. They are sent as fast as the relay's rate limit allows.
+    /// The number of emails being retried. They are sent as fast as the relay's rate limit allows.
     public var count: UInt64 = 0
 
     public init() {}
@@ -2027,16 +2025,16 @@ public struct RetryOutboxResponse: Hashable, Sendable, CallMessage {
 
 /// Selects an email to preview, and settings to try without saving them.
 public struct PreviewEmailRequest: Hashable, Sendable, CallMessage {
-    /// The case. Empty selects a sample reply by the caller.
+    /// The case. Leave it out for a sample reply by the caller.
     package var caseIDText: String = ""
-    /// The number of a reply's history entry. 0 selects the latest reply. The call works also if no
+    /// The number of a reply's entry. Leave it out for the latest reply. The call works also if no
     /// email was sent because none is set up.
     public var entry: UInt64 = 0
     /// Values for the settings `company-name`, `brand-color`, `website`, `sender-name`, `signature`,
     /// `language` and `satisfaction-question`. A signature given here also replaces a person's or a
     /// queue's own.
     public var settings: [NamedValue] = []
-    /// The queue of the sample reply. Empty selects the default queue.
+    /// The queue of the sample reply. Leave it out for the default queue.
     public var queue: String = ""
     /// If true, the sample is an acknowledgement: that of `queue`, or without one the company's.
     public var acknowledgement: Bool = false
@@ -2065,7 +2063,7 @@ public struct PreviewEmailRequest: Hashable, Sendable, CallMessage {
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "entry", 3: "settings", 4: "queue", 320: "acknowledgement", 321: "acknowledgement_text"] }
 
-    /// The case. Empty selects a sample reply by the caller.
+    /// The case. Leave it out for a sample reply by the caller.
     public var caseID: CaseID? {
         get { CaseID(caseIDText) }
         set { caseIDText = newValue?.description ?? "" }
@@ -2074,13 +2072,13 @@ public struct PreviewEmailRequest: Hashable, Sendable, CallMessage {
 
 /// An email as its recipient gets it.
 public struct EmailPreview: Hashable, Sendable, CallMessage {
-    /// The name in From. May be empty.
+    /// The name in From.
     public var fromName: String = ""
-    /// The address in From. Empty if there is no address to send from yet.
+    /// The address in From. Null if there is no address to send from yet.
     public var fromEmail: String = ""
-    /// The name in To. May be empty.
+    /// The name in To.
     public var toName: String = ""
-    /// The address in To. Empty if the customer has none.
+    /// The address in To. Null if the customer has none.
     public var toEmail: String = ""
     /// The subject.
     public var subject: String = ""
@@ -2138,14 +2136,14 @@ public struct Viewers: Hashable, Sendable, CallMessage {
 
 /// A page of cases.
 public struct ListResponse: Hashable, Sendable, CallMessage {
-    /// At most page_size cases.
+    /// The cases. Some keys have a value only in `Cases/Get`, as their descriptions say.
     public var cases: [Case] = []
-    /// The token for the next page. Empty at the end of the list.
+    /// The `page_token` of the next page. Null on the last page.
     public var nextPageToken: String = ""
     /// How far back the search has scanned. Set only if the sort order puts active cases first, and
-    /// absent on the last page.
+    /// null on the last page.
     public var searchProgress: SearchProgress?
-    /// True if the list has `words`, and a search index is being rebuilt or has fallen behind, so that
+    /// True if the list has `query`, and a search index is being rebuilt or has fallen behind, so that
     /// cases may be missing.
     public var incomplete: Bool = false
 
@@ -2191,9 +2189,9 @@ public struct SearchProgress: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "ended", 2: "since"] }
 }
 
-/// A request for a page of a case's history.
+/// A request for a page of a case's entries.
 public struct ListEntriesRequest: Hashable, Sendable, CallMessage {
-    /// The case's ID or number. Required.
+    /// The case's ID or number.
     package var caseIDText: String = ""
     /// Leaves out the entries up to this number.
     public var afterEntry: UInt64 = 0
@@ -2201,7 +2199,7 @@ public struct ListEntriesRequest: Hashable, Sendable, CallMessage {
     public var pageSize: UInt32 = 0
     /// The `next_page_token` of the previous page.
     public var pageToken: String = ""
-    /// If true, returns the full text of mails. Otherwise quoted text is omitted, and each message
+    /// If true, returns the full text of emails. Otherwise quoted text is omitted, and each message
     /// reports the number of omitted lines.
     public var includeQuoted: Bool = false
 
@@ -2225,14 +2223,14 @@ public struct ListEntriesRequest: Hashable, Sendable, CallMessage {
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "after_entry", 3: "page_size", 5: "page_token", 4: "include_quoted"] }
 
-    /// The case's ID or number. Required.
+    /// The case's ID or number.
     public var caseID: CaseID? {
         get { CaseID(caseIDText) }
         set { caseIDText = newValue?.description ?? "" }
     }
 }
 
-/// A page of a history.
+/// A page of a case's entries.
 public struct ListEntriesResponse: Hashable, Sendable, CallMessage {
     /// The entries, sorted by number.
     public var entries: [Entry] = []
@@ -2256,7 +2254,7 @@ public struct ListEntriesResponse: Hashable, Sendable, CallMessage {
 
 /// Identifies the case to verify.
 public struct VerifyCaseAuditLogRequest: Hashable, Sendable, CallMessage {
-    /// The case's ID or number. Required.
+    /// The case's ID or number.
     package var caseIDText: String = ""
 
     public init() {}
@@ -2271,7 +2269,7 @@ public struct VerifyCaseAuditLogRequest: Hashable, Sendable, CallMessage {
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id"] }
 
-    /// The case's ID or number. Required.
+    /// The case's ID or number.
     public var caseID: CaseID? {
         get { CaseID(caseIDText) }
         set { caseIDText = newValue?.description ?? "" }
@@ -2284,9 +2282,9 @@ public struct VerifyCaseAuditLogResponse: Hashable, Sendable, CallMessage {
     public var valid: Bool = false
     /// The number of chain links checked.
     public var links: UInt64 = 0
-    /// The first version that fails verification, or 0 if the chain is valid.
+    /// The first version that fails verification, or null if the chain is valid.
     public var brokenVersion: UInt64 = 0
-    /// The latest hash of the audit chain, 32 bytes.
+    /// The latest hash of the audit chain.
     public var head: [UInt8] = []
     /// The number of chain links whose content was erased. Their hashes remain, but their content
     /// cannot be checked.
@@ -2313,7 +2311,7 @@ public struct VerifyCaseAuditLogResponse: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "valid", 2: "links", 3: "broken_version", 4: "head", 5: "erased"] }
 }
 
-/// Identifies a raw message.
+/// Identifies an original message.
 public struct GetOriginalEmailRequest: Hashable, Sendable, CallMessage {
     /// The case's ID or number.
     package var caseIDText: String = ""
@@ -2341,7 +2339,7 @@ public struct GetOriginalEmailRequest: Hashable, Sendable, CallMessage {
     }
 }
 
-/// A raw message.
+/// An original message.
 public struct GetOriginalEmailResponse: Hashable, Sendable, CallMessage {
     /// The message as received, at most 4 MiB.
     public var content: [UInt8] = []
@@ -2369,14 +2367,14 @@ public struct WatchRequest: Hashable, Sendable, CallMessage {
     /// that the caller may see.
     package var caseIDText: String = ""
     /// Watches only the cases that match this filter. A case that stops matching is reported as
-    /// `gone`. The filter must not set a sort order, paging, a tag, search words or a time.
+    /// `removed`. The filter must not set a sort order, paging, a tag, search words or a time.
     public var list: ListRequest?
     /// The batching interval in milliseconds, at most 1,000. Batched changes have no resume tokens; a
     /// heartbeat after each batch carries one for the whole batch. With 0, each change is sent
     /// immediately with its own token.
     public var batchMs: UInt32 = 0
-    /// True if the watch comes from the agents' web UI. An agent counts as absent one minute after
-    /// closing their last tab of that UI.
+    /// True if the watch comes from the desk. An agent counts as absent one minute after closing their
+    /// last tab of that UI.
     public var desk: Bool = false
     /// If true, the watch also gets the hints of live chats. A visitor counts as there while they have
     /// such a watch, and as having left ten seconds after the last one ends.
@@ -2634,7 +2632,7 @@ public struct PreviousState: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "status", 2: "assignee", 3: "queue", 4: "team", 5: "alerts_you"] }
 }
 
-/// Selects the data to read for one page of the agents' web UI.
+/// Selects the data to read for one page of the desk.
 public struct DeskRequest: Hashable, Sendable, CallMessage {
     /// The case lists to read, at most 2.
     public var lists: [ListRequest] = []
@@ -2643,14 +2641,14 @@ public struct DeskRequest: Hashable, Sendable, CallMessage {
     public var counts: [ListRequest] = []
     /// If true, the response lists the people in the directory.
     public var users: Bool = false
-    /// The ID of the case to display, or empty for none. As with `Look`, colleagues see that the
+    /// The ID of the case to display, or empty for none. As with `View`, colleagues see that the
     /// caller is viewing the case.
     package var caseIDText: String = ""
-    /// How many of the latest history entries to read for the displayed case.
+    /// How many of the latest entries to read for the displayed case.
     public var entries: UInt64 = 0
     /// The maximum number of cases to list for the customer of the displayed case.
     public var customersCases: UInt32 = 0
-    /// The cases that `waiting` counts in each queue. Default: the new and escalated ones.
+    /// The cases that `unassigned` counts in each queue. Default: the new and escalated ones.
     public var perQueue: ListRequest?
     /// If true, the response lists the caller's saved views with their counts.
     public var views: Bool = false
@@ -2690,7 +2688,7 @@ public struct DeskRequest: Hashable, Sendable, CallMessage {
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "lists", 2: "counts", 3: "users", 4: "case_id", 5: "entries", 6: "customers_cases", 70: "per_queue", 210: "views", 211: "after_entry", 212: "is_update"] }
 
-    /// The ID of the case to display, or empty for none. As with `Look`, colleagues see that the
+    /// The ID of the case to display, or empty for none. As with `View`, colleagues see that the
     /// caller is viewing the case.
     public var caseID: CaseID? {
         get { CaseID(caseIDText) }
@@ -2698,8 +2696,8 @@ public struct DeskRequest: Hashable, Sendable, CallMessage {
     }
 }
 
-/// The data for one page of the agents' web UI. If the response would exceed the message size limit,
-/// fields 5 to 10 are omitted. The client must then read them with separate calls.
+/// The data for one page of the desk. If the response would exceed the message size limit, fields 5
+/// to 10 are omitted. The client must then read them with separate calls.
 public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var counts: [UInt64] = []
@@ -2910,11 +2908,11 @@ public struct QueueCount: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "queue", 2: "count"] }
 }
 
-/// A mail to a third party.
+/// An email to a third party.
 public struct ForwardAction: Hashable, Sendable, CallMessage {
-    /// The third party's email address. Required.
+    /// The third party's email address.
     public var to: String = ""
-    /// Your own text, above the forwarded message. Required.
+    /// Your own text, above the forwarded message.
     public var text: String = ""
     /// The number of the message to forward; 0 sends only your text. Internal notes are refused.
     public var entry: UInt64 = 0
@@ -2938,12 +2936,12 @@ public struct ForwardAction: Hashable, Sendable, CallMessage {
 
 /// A file to attach.
 public struct UploadAttachmentRequest: Hashable, Sendable, CallMessage {
-    /// The case that gets the file; empty for a case that is yet to be created.
+    /// The ID or number of the case that gets the file. For a case that is yet to be created, give
+    /// `create_key` instead.
     package var caseIDText: String = ""
-    /// If the case does not exist yet, the idempotency key that `Create` will use. The key determines
-    /// which shard stores the file.
+    /// If the case does not exist yet, the `idempotency_key` that `Cases/Create` will have.
     public var createKey: String = ""
-    /// The name that readers see. Required.
+    /// The name that readers see.
     public var fileName: String = ""
     /// The file's contents, at most 25 MiB.
     public var content: [UInt8] = []
@@ -2966,7 +2964,8 @@ public struct UploadAttachmentRequest: Hashable, Sendable, CallMessage {
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "create_key", 3: "file_name", 4: "content"] }
 
-    /// The case that gets the file; empty for a case that is yet to be created.
+    /// The ID or number of the case that gets the file. For a case that is yet to be created, give
+    /// `create_key` instead.
     public var caseID: CaseID? {
         get { CaseID(caseIDText) }
         set { caseIDText = newValue?.description ?? "" }
@@ -2975,8 +2974,8 @@ public struct UploadAttachmentRequest: Hashable, Sendable, CallMessage {
 
 /// A stored file.
 public struct UploadAttachmentResponse: Hashable, Sendable, CallMessage {
-    /// The token to pass in a command's `files` field to attach the file. Only the uploader can use
-    /// it.
+    /// The token to pass in the field `attachments` of `Create` or `Execute`. Only the uploader can
+    /// use it.
     public var token: String = ""
 
     public init() {}
@@ -3037,7 +3036,7 @@ public struct GetAttachmentResponse: Hashable, Sendable, CallMessage {
     /// True if another chunk follows.
     public var more: Bool = false
     /// The media type of an image or PDF, verified against the file's contents. Set only in chunk 0.
-    /// If it is empty there, offer the file for download and do not display it.
+    /// If it is null there, offer the file for download and do not display it.
     public var viewableType: String = ""
 
     public init() {}

@@ -2,7 +2,7 @@
 
 import Primitives
 
-/// A request for the cluster's status. It has no options yet.
+/// A request for the cluster's status.
 public struct StatusRequest: Hashable, Sendable, CallMessage {
     public init() {}
 
@@ -23,7 +23,7 @@ public struct NodeStatus: Hashable, Sendable, CallMessage {
     public var alive: Bool = false
     /// The address that other nodes connect to.
     public var peerAddress: String = ""
-    /// The highest cluster version that the node supports, as last reported.
+    /// The highest version of formats and rules that the node supports, as last reported.
     public var versionKnown: UInt32 = 0
     /// True while the node is drained; see DrainNode.
     public var drained: Bool = false
@@ -59,7 +59,7 @@ public struct NodeStatus: Hashable, Sendable, CallMessage {
 public struct GroupStatus: Hashable, Sendable, CallMessage {
     /// The Raft group's ID: 0 for the system group, or the shard number plus 1.
     public var group: UInt32 = 0
-    /// The leader's node ID, or 0 if unknown.
+    /// The leader's node ID, or null if unknown.
     public var leader: UInt64 = 0
     /// The Raft term.
     public var term: UInt64 = 0
@@ -71,7 +71,7 @@ public struct GroupStatus: Hashable, Sendable, CallMessage {
     public var checkpointIndex: UInt64 = 0
     /// The group's current time: the latest timestamp that it has applied or issued.
     package var timeMs: Int64 = 0
-    /// The time at which the group's next timer is due, or 0 if there is none.
+    /// The time at which the group's next timer is due, or null if there is none.
     package var nextDueAtMs: Int64 = 0
     /// The case counts, in the numeric order of the statuses, starting with new. Set only for shards.
     public var casesByStatus: [UInt64] = []
@@ -201,7 +201,7 @@ public struct StatusResponse: Hashable, Sendable, CallMessage, CustomReflectable
         get { box.value.groups }
         _modify { Box.makeUnique(&box); yield &box.value.groups }
     }
-    /// The node that runs the coordinator, or 0 if unknown.
+    /// The node that runs the coordinator, or null if unknown.
     public var coordinator: UInt64 {
         get { box.value.coordinator }
         _modify { Box.makeUnique(&box); yield &box.value.coordinator }
@@ -278,7 +278,7 @@ public struct StatusResponse: Hashable, Sendable, CallMessage, CustomReflectable
 
 /// A forward jump of the clock in a single-node cluster: more than one day while the node was
 /// running, or more than 30 days while it was stopped. Cluster time ignores the jump until an admin
-/// confirms it (JudgeClock) or the clock is corrected.
+/// confirms it (`Cluster/ConfirmClock`) or the clock is corrected.
 public struct ClockJump: Hashable, Sendable, CallMessage {
     /// The current cluster time.
     package var timeMs: Int64 = 0
@@ -312,8 +312,8 @@ public struct ClockJump: Hashable, Sendable, CallMessage {
 public struct ConfirmClockRequest: Hashable, Sendable, CallMessage {
     /// True to confirm that the machine's clock is correct, false to reject the jump.
     public var confirm: Bool = false
-    /// The value of `ClockStep.ahead_ms` that the admin saw. It prevents the decision from applying to
-    /// a different clock jump. Required.
+    /// The value of `ClockJump.ahead_ms` that the admin saw. It prevents the decision from applying to
+    /// a different clock jump.
     public var aheadMs: Int64 = 0
 
     public init() {}
@@ -349,7 +349,7 @@ public struct ConfirmClockResponse: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "time"] }
 }
 
-/// A request for all settings. It has no options yet.
+/// A request for all settings.
 public struct GetSettingsRequest: Hashable, Sendable, CallMessage {
     public init() {}
 
@@ -410,11 +410,11 @@ public struct GetSettingsResponse: Hashable, Sendable, CallMessage {
 
 /// A request to change one setting.
 public struct SetSettingRequest: Hashable, Sendable, CallMessage {
-    /// See CreateRequest in cases.proto.
+    /// Makes retries safe: the same request with the same key takes effect once.
     public var idempotencyKey: String = ""
-    /// The setting's name. Required.
+    /// The setting's name.
     public var name: String = ""
-    /// The new value. Required.
+    /// The new value.
     public var value: String = ""
 
     public init() {}
@@ -454,7 +454,7 @@ public struct SetSettingResponse: Hashable, Sendable, CallMessage {
 
 /// A request to change several settings together.
 public struct SetSettingsRequest: Hashable, Sendable, CallMessage {
-    /// See CreateRequest in cases.proto.
+    /// Makes retries safe: the same request with the same key takes effect once.
     public var idempotencyKey: String = ""
     /// The new values, at most 64. An empty value restores the default.
     public var settings: [NamedValue] = []
@@ -481,7 +481,7 @@ public struct SetSettingsRequest: Hashable, Sendable, CallMessage {
 
 /// Selects the replicas to checksum.
 public struct ChecksumsRequest: Hashable, Sendable, CallMessage {
-    /// The shards to checksum. Empty selects all.
+    /// The shards to checksum. Leave it out for all.
     public var shards: [UInt32] = []
 
     public init() {}
@@ -595,7 +595,7 @@ public struct VerifyReplicasResponse: Hashable, Sendable, CallMessage {
 
 /// A request to drain a node, or to end its drain.
 public struct DrainNodeRequest: Hashable, Sendable, CallMessage {
-    /// The node's ID. Required.
+    /// The node's ID.
     public var nodeID: UInt64 = 0
     /// True to end the drain.
     public var undo: Bool = false
@@ -634,8 +634,9 @@ public struct DrainNodeResponse: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "groups_needing"] }
 }
 
+/// Names the node to remove from the cluster.
 public struct DecommissionRequest: Hashable, Sendable, CallMessage {
-    /// The node's ID, its host name, the first label of that name, or one of its addresses. Required.
+    /// The node's ID, its host name, the first label of that name, or one of its addresses.
     public var node: String = ""
     /// Makes the call fail, instead of beginning again, if the decommission was cancelled.
     public var watchOnly: Bool = false
@@ -655,8 +656,9 @@ public struct DecommissionRequest: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node", 2: "watch_only"] }
 }
 
+/// Names the node that may join again.
 public struct ReadmitRequest: Hashable, Sendable, CallMessage {
-    /// The node, named as in DecommissionRequest. Required.
+    /// The node, named as in DecommissionRequest.
     public var node: String = ""
 
     public init() {}
@@ -674,6 +676,7 @@ public struct ReadmitRequest: Hashable, Sendable, CallMessage {
 
 /// The progress of a decommission.
 public struct DecommissionResponse: Hashable, Sendable, CallMessage {
+    /// The node's ID.
     public var nodeID: UInt64 = 0
     /// The number of shards of which the node still has a replica.
     public var replicas: UInt32 = 0
@@ -697,7 +700,7 @@ public struct DecommissionResponse: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node_id", 2: "replicas", 3: "removed"] }
 }
 
-/// A request to list nightly runs.
+/// A request to list archive runs.
 public struct ListArchiveRunsRequest: Hashable, Sendable, CallMessage {
     /// The most runs on the page, from 1 to 100. The default is 10.
     public var pageSize: UInt32 = 0
@@ -719,7 +722,7 @@ public struct ListArchiveRunsRequest: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "page_size", 2: "page_token"] }
 }
 
-/// One nightly archiving run.
+/// One nightly run that archives closed cases.
 public struct ArchiveRun: Hashable, Sendable, CallMessage {
     /// The run's number, starting at 1.
     public var number: UInt64 = 0
@@ -729,7 +732,7 @@ public struct ArchiveRun: Hashable, Sendable, CallMessage {
     public var shardsDone: UInt32 = 0
     /// True if all shards have finished.
     public var finished: Bool = false
-    /// The number of years after which cases are erased, or 0 for never. Copied from the setting
+    /// The number of years after which cases are erased, or null for never. Copied from the setting
     /// `erase-after` when the run began.
     public var eraseAfterYears: UInt32 = 0
 
@@ -754,7 +757,7 @@ public struct ArchiveRun: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "boundary", 3: "shards_done", 4: "finished", 5: "erase_after_years"] }
 }
 
-/// A list of nightly runs.
+/// A list of archive runs.
 public struct ListArchiveRunsResponse: Hashable, Sendable, CallMessage {
     /// The runs, newest first.
     public var runs: [ArchiveRun] = []
@@ -776,7 +779,7 @@ public struct ListArchiveRunsResponse: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "runs", 2: "next_page_token"] }
 }
 
-/// A request for a node's metrics. It has no options yet.
+/// A request for a node's metrics.
 public struct LoadRequest: Hashable, Sendable, CallMessage {
     public init() {}
 
@@ -946,11 +949,11 @@ public struct LoadResponse: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node_id", 2: "clock_ns", 3: "uptime_ms", 4: "not_ready_reasons", 5: "calls", 6: "calls_open", 7: "connections", 8: "commands", 9: "commits", 10: "commit_ns", 11: "syncs", 12: "sync_ns", 13: "log_bytes", 14: "disk_free_bytes", 15: "disk_size_bytes", 16: "resident_bytes", 17: "processor_ms", 18: "groups"] }
 }
 
-/// Raises the cluster's version.
+/// Raises the version of formats and rules that the cluster follows.
 public struct UpgradeRequest: Hashable, Sendable, CallMessage {
-    /// The idempotency key, at most 1,000 bytes.
+    /// Makes retries safe: the same request with the same key takes effect once.
     public var idempotencyKey: String = ""
-    /// The new cluster version. It must not be lower than the current one.
+    /// The new version. It must not be lower than `StatusResponse.cluster_version`.
     public var version: UInt32 = 0
 
     public init() {}

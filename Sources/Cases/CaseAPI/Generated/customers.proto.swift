@@ -85,22 +85,22 @@ public struct Customer: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.version }
         _modify { Box.makeUnique(&box); yield &box.value.version }
     }
-    /// The profile's name, or else the name on the latest case. May be empty.
+    /// The profile's name, or else the name on the latest case.
     public var name: String {
         get { box.value.name }
         _modify { Box.makeUnique(&box); yield &box.value.name }
     }
-    /// The company. May be empty.
+    /// The company.
     public var company: String {
         get { box.value.company }
         _modify { Box.makeUnique(&box); yield &box.value.company }
     }
-    /// The language as a code, such as `sv` or `pt-BR`. May be empty.
+    /// The language as a code, such as `sv` or `pt-BR`.
     public var language: String {
         get { box.value.language }
         _modify { Box.makeUnique(&box); yield &box.value.language }
     }
-    /// At most 16 identities, spelled as in `Requester.user`, in the order of their addition.
+    /// At most 16 identities, spelled as in `Requester.identity`, in the order of their addition.
     public var identities: [String] {
         get { box.value.identities }
         _modify { Box.makeUnique(&box); yield &box.value.identities }
@@ -115,18 +115,18 @@ public struct Customer: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.phones }
         _modify { Box.makeUnique(&box); yield &box.value.phones }
     }
-    /// The notes of staff, oldest first. `Find` leaves them out.
+    /// The notes of staff, oldest first. `Search` leaves them out.
     public var notes: [CustomerNote] {
         get { box.value.notes }
         _modify { Box.makeUnique(&box); yield &box.value.notes }
     }
-    /// The merges that can be undone, oldest first. `Find` leaves them out.
+    /// The merges that can be undone, oldest first. `Search` leaves them out.
     public var merges: [CustomerMerge] {
         get { box.value.merges }
         _modify { Box.makeUnique(&box); yield &box.value.merges }
     }
-    /// The customer's page in the CRM, by the setting `crm-link`. Empty without that setting, or if
-    /// the customer lacks a value that it needs.
+    /// The customer's page in the CRM, by the setting `crm-link`. Null without that setting, or if the
+    /// customer lacks a value that it needs.
     public var crmLink: String {
         get { box.value.crmLink }
         _modify { Box.makeUnique(&box); yield &box.value.crmLink }
@@ -198,7 +198,7 @@ public struct CustomerEvent: Hashable, Sendable, CallMessage {
     public var from: String = ""
     /// The new value, the added identity, the added note's number, or an identity that a merge added.
     public var to: String = ""
-    /// The directory name of the person who made the change.
+    /// The user name of the person who made the change.
     public var author: String = ""
     /// That person's display name.
     public var authorName: String = ""
@@ -234,7 +234,7 @@ public struct CustomerNote: Hashable, Sendable, CallMessage {
     public var number: UInt64 = 0
     /// The text.
     public var text: String = ""
-    /// The author's name in the directory.
+    /// The author's user name.
     public var author: String = ""
     /// The author's display name.
     public var authorName: String = ""
@@ -266,11 +266,11 @@ public struct CustomerNote: Hashable, Sendable, CallMessage {
 public struct CustomerMerge: Hashable, Sendable, CallMessage {
     /// Identifies the merge within its profile.
     public var number: UInt64 = 0
-    /// The other customer's name. May be empty.
+    /// The other customer's name.
     public var name: String = ""
     /// The identities that the merge added, and that undoing it removes.
     public var identities: [String] = []
-    /// The directory name of the person who merged.
+    /// The user name of the person who merged.
     public var author: String = ""
     /// That person's display name.
     public var authorName: String = ""
@@ -305,9 +305,9 @@ public struct GetCustomerRequest: Hashable, Sendable, CallMessage {
     /// The customer: an ID, an email address, a phone number, or the ID of one of their cases. Give
     /// either this or `external_id`.
     public var customer: String = ""
-    /// The number of cases, from 1 to 500. 0 selects the default of 50.
+    /// The number of cases, from 1 to 500. The default is 50.
     public var pageSize: UInt32 = 0
-    /// The token from the previous page.
+    /// The `next_page_token` of the previous page.
     public var pageToken: String = ""
     /// If true, the cases in the trash are listed too. Supervisors only.
     public var withDeleted: Bool = false
@@ -342,7 +342,7 @@ public struct CustomerResponse: Hashable, Sendable, CallMessage {
     public var customer: Customer = .init()
     /// Active cases, newest first, followed by ended ones. Only those that the caller may see.
     public var cases: [Case] = []
-    /// The token for the next page. Empty at the end of the list.
+    /// The `page_token` of the next page. Null on the last page.
     public var nextPageToken: String = ""
     /// The number of cases on all pages.
     public var caseCount: UInt64 = 0
@@ -425,12 +425,12 @@ public struct SearchCustomersResponse: Hashable, Sendable, CallMessage {
 
 /// Selects a page of customers.
 public struct ListCustomersRequest: Hashable, Sendable, CallMessage {
-    /// If set, lists only the customers that match as in `Find`, unverified ones too. A search has one
-    /// page.
+    /// If set, lists only the customers that match as in `Search`, unverified ones too. A search has
+    /// one page.
     public var query: String = ""
     /// The number of customers, from 1 to 100. The default is 50.
     public var pageSize: UInt32 = 0
-    /// The token from the previous page.
+    /// The `next_page_token` of the previous page.
     public var pageToken: String = ""
     /// If set, lists only the profiles that were created or changed at or after this time, the oldest
     /// change first. It does not go with a search.
@@ -461,7 +461,7 @@ public struct ListCustomersResponse: Hashable, Sendable, CallMessage {
     /// The customers, without notes, merges and history. A page before the last may have fewer than
     /// were asked for.
     public var customers: [Customer] = []
-    /// The token for the next page. Empty at the end of the list.
+    /// The `page_token` of the next page. Null on the last page.
     public var nextPageToken: String = ""
 
     public init() {}
@@ -479,20 +479,21 @@ public struct ListCustomersResponse: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "customers", 2: "next_page_token"] }
 }
 
-/// Changes to a profile. They take effect together or not at all. Absent fields stay unchanged.
+/// Changes to a profile. They take effect together or not at all. A key that is left out keeps its
+/// value.
 public struct UpdateCustomerRequest: Hashable, Sendable, CallMessage {
-    /// The idempotency key, as in `ExecuteRequest`.
+    /// Makes retries safe: the same request with the same key takes effect once.
     public var idempotencyKey: String = ""
-    /// The customer. Required.
+    /// The customer: an ID, an email address, a phone number, or the ID of one of their cases.
     public var customer: String = ""
-    /// The `Customer.version` that the caller last read. Another version is refused with ABORTED. If
-    /// absent, the version is not checked.
+    /// The `Customer.version` that the caller last read. If the profile has another one now, the call
+    /// fails with `stale-version`. Leave it out to skip the check.
     public var expectedVersion: UInt64?
     /// The name, at most 320 bytes.
     public var name: String?
     /// The company, at most 320 bytes.
     public var company: String?
-    /// The language's code, or empty for none.
+    /// The language as a code, such as `sv`. Null clears it.
     public var language: String?
     /// Addresses, numbers or other identities to add. One that belongs to another profile is refused
     /// with the kind `other-customer`: merge the two instead.
@@ -501,7 +502,7 @@ public struct UpdateCustomerRequest: Hashable, Sendable, CallMessage {
     public var removeIdentities: [String] = []
     /// A note to add, at most 2,000 bytes. A profile holds 50 notes.
     public var addNote: String = ""
-    /// The number of a note to remove, or 0. To edit a note, remove it and add the new text.
+    /// The number of a note to remove. To edit a note, remove it and add the new text.
     public var removeNote: UInt64 = 0
     /// The customer's ID in another system. One that another profile has is refused with the kind
     /// `other-customer`.
@@ -542,11 +543,11 @@ public struct UpdateCustomerRequest: Hashable, Sendable, CallMessage {
 
 /// Two customers who are the same person.
 public struct MergeCustomersRequest: Hashable, Sendable, CallMessage {
-    /// The idempotency key, as in `ExecuteRequest`.
+    /// Makes retries safe: the same request with the same key takes effect once.
     public var idempotencyKey: String = ""
-    /// One customer. Required.
+    /// One customer.
     public var customer: String = ""
-    /// The other customer. Required.
+    /// The other customer.
     public var other: String = ""
 
     public init() {}
@@ -568,11 +569,11 @@ public struct MergeCustomersRequest: Hashable, Sendable, CallMessage {
 
 /// Identifies a merge of two customers.
 public struct UndoCustomerMergeRequest: Hashable, Sendable, CallMessage {
-    /// The idempotency key, as in `ExecuteRequest`.
+    /// Makes retries safe: the same request with the same key takes effect once.
     public var idempotencyKey: String = ""
-    /// The customer. Required.
+    /// The customer.
     public var customer: String = ""
-    /// The merge's `CustomerMerge.number`. 0 selects the latest.
+    /// The merge's `CustomerMerge.number`. Leave it out for the latest.
     public var number: UInt64 = 0
 
     public init() {}
@@ -618,7 +619,7 @@ public struct CustomerReceipt: Hashable, Sendable, CallMessage {
 public struct ExportCustomerRequest: Hashable, Sendable, CallMessage {
     /// The customer: an ID, an email address, a phone number, or the ID of one of their cases.
     public var customer: String = ""
-    /// The token from the previous page.
+    /// The `next_page_token` of the previous page.
     public var pageToken: String = ""
     /// The most cases on the page, from 1 to 50. The default is 20. A page also ends at about 3 MiB.
     public var pageSize: UInt32 = 0
@@ -649,7 +650,7 @@ public struct CustomerExport: Hashable, Sendable, CallMessage {
     /// The cases, oldest first. A case that does not fit is also the first of the next page, with the
     /// rest of its entries and attachments.
     public var cases: [ExportedCase] = []
-    /// The token for the next page. Null at the end.
+    /// The `page_token` of the next page. Null on the last page.
     public var nextPageToken: String = ""
 
     public init() {}
@@ -734,7 +735,7 @@ public struct ExportedAttachment: Hashable, Sendable, CallMessage {
 
 /// Identifies the customer to erase.
 public struct EraseCustomerRequest: Hashable, Sendable, CallMessage {
-    /// The customer. Required.
+    /// The customer.
     public var customer: String = ""
     /// The reason, which each erased case keeps: leave names out.
     public var reason: String = ""
@@ -771,7 +772,7 @@ public struct CustomerErasure: Hashable, Sendable, CallMessage {
     public var mailboxes: [String] = []
     /// True if the cluster has a backup, which holds the data until its copies expire.
     public var hasBackup: Bool = false
-    /// The customer's entries in the directory. An admin removes them.
+    /// The names of the customer's users in the directory. An admin removes them.
     public var requesters: [String] = []
 
     public init() {}

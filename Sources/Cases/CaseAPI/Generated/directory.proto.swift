@@ -4,7 +4,7 @@ import Primitives
 
 /// Whether a person is present and accepts new cases. A person is present if they typed, clicked,
 /// changed data or were in a call or chat in the last 10 minutes. They become absent one minute
-/// after closing their last window of the web UI.
+/// after closing their last window of the desk.
 public enum Presence: UInt8, ProtoEnumeration {
     public typealias RawValue = UInt8
 
@@ -118,7 +118,7 @@ public enum TokenKind: UInt8, ProtoEnumeration {
     case access = 1
     /// An access token that a node created and keeps in its data directory.
     case node = 2
-    /// A one-time token for signing in to the web UI. It is revoked after use.
+    /// A one-time token for signing in to the desk. It is revoked after use.
     case signIn = 3
     /// The session token of a signed-in browser.
     case session = 4
@@ -133,7 +133,7 @@ public enum TokenKind: UInt8, ProtoEnumeration {
     }
 }
 
-/// A person or program that can perform actions.
+/// A person or program that can sign in or have a token.
 public struct User: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var name: String = ""
@@ -226,7 +226,7 @@ public struct User: Hashable, Sendable, CallMessage, CustomReflectable {
 
     var box: Box<Fields>
 
-    /// A unique name, at most 320 bytes. Required.
+    /// The unique user name, by which cases and other calls refer to the user.
     public var name: String {
         get { box.value.name }
         _modify { Box.makeUnique(&box); yield &box.value.name }
@@ -251,7 +251,7 @@ public struct User: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.queues }
         _modify { Box.makeUnique(&box); yield &box.value.queues }
     }
-    /// A requester's verified mail addresses.
+    /// A requester's verified email addresses.
     public var emails: [String] {
         get { box.value.emails }
         _modify { Box.makeUnique(&box); yield &box.value.emails }
@@ -262,20 +262,18 @@ public struct User: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.phones }
         _modify { Box.makeUnique(&box); yield &box.value.phones }
     }
-    /// Whether the user is present and accepts new cases. May be a few seconds stale. Output
-    /// only.
+    /// Whether the user is present and accepts new cases. May be a few seconds stale.
     public var presence: Presence? {
         get { box.value.presence }
         _modify { Box.makeUnique(&box); yield &box.value.presence }
     }
-    /// If the caller signed in through a link in a mail, this is the only case that they may access.
+    /// If the caller signed in through a link in an email, this is the only case that they may access.
     /// Only the `Me` call sets this field.
     public var onlyCase: String {
         get { box.value.onlyCase }
         _modify { Box.makeUnique(&box); yield &box.value.onlyCase }
     }
-    /// The maximum number of assigned and open cases that the user may own, from 1 to 1,000. 0
-    /// selects the default of 20.
+    /// The most assigned and open cases that the user may have, from 1 to 1,000. The default is 20.
     public var caseLimit: UInt32 {
         get { box.value.caseLimit }
         _modify { Box.makeUnique(&box); yield &box.value.caseLimit }
@@ -302,17 +300,17 @@ public struct User: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.draftKey }
         _modify { Box.makeUnique(&box); yield &box.value.draftKey }
     }
-    /// True if the user accepts new cases while present. Output only; change it with SetPresence.
+    /// True if the user accepts new cases while present. `Directory/SetPresence` changes it.
     public var available: Bool {
         get { box.value.available }
         _modify { Box.makeUnique(&box); yield &box.value.available }
     }
-    /// The person who last changed available. Output only.
+    /// The person who last changed available.
     public var availabilitySetBy: String {
         get { box.value.availabilitySetBy }
         _modify { Box.makeUnique(&box); yield &box.value.availabilitySetBy }
     }
-    /// The time at which available last changed, or 0 if never. Output only.
+    /// The time at which available last changed, or null if never.
     package var availabilitySetAtMs: Int64 {
         get { box.value.availabilitySetAtMs }
         _modify { Box.makeUnique(&box); yield &box.value.availabilitySetAtMs }
@@ -359,7 +357,7 @@ public struct User: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.emailNotifications }
         _modify { Box.makeUnique(&box); yield &box.value.emailNotifications }
     }
-    /// The language of the person's desk and of the emails that they get, such as "sv". If it is empty,
+    /// The language of the person's desk and of the emails that they get, such as "sv". If it is null,
     /// the desk follows the browser, and emails the setting `language`.
     public var language: String {
         get { box.value.language }
@@ -386,7 +384,7 @@ public struct User: Hashable, Sendable, CallMessage, CustomReflectable {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "role", 3: "display_name", 4: "teams", 5: "queues", 6: "emails", 7: "phones", 8: "presence", 9: "only_case", 10: "case_limit", 11: "skills", 12: "company", 232: "brand", 20: "draft_key", 21: "available", 22: "availability_set_by", 23: "availability_set_at", 24: "restore_stage", 30: "problems", 50: "admin", 51: "email", 52: "session_renewed_until", 80: "setup", 240: "email_notifications", 241: "language", 226: "signature"] }
 }
 
-/// No options yet.
+/// Has no fields.
 public struct MeRequest: Hashable, Sendable, CallMessage {
     public init() {}
 
@@ -399,7 +397,7 @@ public struct MeRequest: Hashable, Sendable, CallMessage {
 
 /// Adds or replaces a user.
 public struct PutUserRequest: Hashable, Sendable, CallMessage {
-    /// Makes retries safe. See CreateRequest.idempotency_key.
+    /// Makes retries safe: the same request with the same key takes effect once.
     public var idempotencyKey: String = ""
     /// The complete user.
     public var user: User = .init()
@@ -436,7 +434,7 @@ public struct PutUserRequest: Hashable, Sendable, CallMessage {
 /// Reports that the caller is active.
 public struct HeartbeatRequest: Hashable, Sendable, CallMessage {
     /// The case on which the caller is typing, or empty. For the next 10 minutes, the case is not
-    /// taken from the caller for being absent, even if they close the web UI.
+    /// taken from the caller for being absent, even if they close the desk.
     package var caseIDText: String = ""
 
     public init() {}
@@ -452,7 +450,7 @@ public struct HeartbeatRequest: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id"] }
 
     /// The case on which the caller is typing, or empty. For the next 10 minutes, the case is not
-    /// taken from the caller for being absent, even if they close the web UI.
+    /// taken from the caller for being absent, even if they close the desk.
     public var caseID: CaseID? {
         get { CaseID(caseIDText) }
         set { caseIDText = newValue?.description ?? "" }
@@ -472,11 +470,11 @@ public struct HeartbeatResponse: Hashable, Sendable, CallMessage {
 
 /// A request to set a user's presence.
 public struct SetPresenceRequest: Hashable, Sendable, CallMessage {
-    /// Makes retries safe. See CreateRequest.idempotency_key.
+    /// Makes retries safe: the same request with the same key takes effect once.
     public var idempotencyKey: String = ""
     /// The user's name. "me" or empty means the caller.
     public var name: String = ""
-    /// The new presence. Required.
+    /// The new presence.
     public var presence: Presence?
 
     public init() {}
@@ -616,13 +614,13 @@ public struct AuditEvent: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.origin }
         _modify { Box.makeUnique(&box); yield &box.value.origin }
     }
-    /// The kind of entry that changed: settings, team, queue, user, token, reply, widget, field,
-    /// view, article, token-key or node.
+    /// The kind of item that changed, such as `settings`, `team`, `queue`, `user`, `token` or
+    /// `saved-reply`.
     public var subject: String {
         get { box.value.subject }
         _modify { Box.makeUnique(&box); yield &box.value.subject }
     }
-    /// The name of the changed entry. Empty for settings and for customer data.
+    /// The name of the changed item. Null for settings and for customer data.
     public var name: String {
         get { box.value.name }
         _modify { Box.makeUnique(&box); yield &box.value.name }
@@ -632,17 +630,17 @@ public struct AuditEvent: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.fields }
         _modify { Box.makeUnique(&box); yield &box.value.fields }
     }
-    /// True if the change removed the entry.
+    /// True if the change removed the item.
     public var removed: Bool {
         get { box.value.removed }
         _modify { Box.makeUnique(&box); yield &box.value.removed }
     }
-    /// True if the change added the entry. False for customer data.
+    /// True if the change added the item. False for customer data.
     public var added: Bool {
         get { box.value.added }
         _modify { Box.makeUnique(&box); yield &box.value.added }
     }
-    /// The display name that the team, queue or user had at the time. May be empty.
+    /// The display name that the team, queue or user had at the time.
     public var displayName: String {
         get { box.value.displayName }
         _modify { Box.makeUnique(&box); yield &box.value.displayName }
@@ -669,11 +667,11 @@ public struct AuditEvent: Hashable, Sendable, CallMessage, CustomReflectable {
 
 /// One value that was changed.
 public struct FieldChange: Hashable, Sendable, CallMessage {
-    /// The name of the protocol field or setting.
+    /// The name of the field or setting.
     public var name: String = ""
-    /// The old value. Empty if there was none.
+    /// The old value. Null if there was none.
     public var before: String = ""
-    /// The new value. Empty if there is none.
+    /// The new value. Null if there is none.
     public var after: String = ""
 
     public init() {}
@@ -693,7 +691,7 @@ public struct FieldChange: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "before", 3: "after"] }
 }
 
-/// No options.
+/// Has no fields.
 public struct VerifyAuditLogRequest: Hashable, Sendable, CallMessage {
     public init() {}
 
@@ -710,7 +708,7 @@ public struct VerifyAuditLogResponse: Hashable, Sendable, CallMessage {
     public var count: UInt64 = 0
     /// The hash of the last change. Keep it to verify later that no earlier change was altered.
     public var head: [UInt8] = []
-    /// The number of the first change that fails verification, or 0 if all are valid.
+    /// The number of the first change that fails verification, or null if all are valid.
     public var broken: UInt64 = 0
     /// True if the chain holds.
     public var valid: Bool = false
@@ -734,14 +732,14 @@ public struct VerifyAuditLogResponse: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "count", 2: "head", 3: "broken", 400: "valid"] }
 }
 
-/// Identifies the entry to restore.
+/// Identifies the item to restore.
 public struct RestoreRequest: Hashable, Sendable, CallMessage {
-    /// Makes retries safe. See CreateRequest.idempotency_key.
+    /// Makes retries safe: the same request with the same key takes effect once.
     public var idempotencyKey: String = ""
-    /// The kind of entry: "team", "queue", "reply", "widget", "field", "trigger" or "user". Required. A
+    /// The kind of item: `team`, `queue`, `saved-reply`, `widget`, `field`, `trigger` or `user`. A
     /// widget comes back without its signing key.
     public var subject: String = ""
-    /// The entry's name. Required.
+    /// The item's name.
     public var name: String = ""
 
     public init() {}
@@ -761,11 +759,11 @@ public struct RestoreRequest: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "subject", 3: "name"] }
 }
 
-/// Identifies a directory entry by name.
+/// Identifies an item by its name.
 public struct NameRequest: Hashable, Sendable, CallMessage {
-    /// Makes retries safe. See CreateRequest.idempotency_key.
+    /// Makes retries safe: the same request with the same key takes effect once.
     public var idempotencyKey: String = ""
-    /// The item's name: a mailbox's is its address, and a token's its ID.
+    /// The item's name: a mailbox's is its address, an article's its slug, and a token's its ID.
     public var name: String = ""
 
     public init() {}
@@ -855,7 +853,7 @@ public struct ListUsersResponse: Hashable, Sendable, CallMessage {
 
 /// A team.
 public struct Team: Hashable, Sendable, CallMessage {
-    /// A unique name. Required.
+    /// A unique name.
     public var name: String = ""
     /// The display name.
     public var displayName: String = ""
@@ -877,7 +875,7 @@ public struct Team: Hashable, Sendable, CallMessage {
 
 /// Adds or replaces a team.
 public struct PutTeamRequest: Hashable, Sendable, CallMessage {
-    /// Makes retries safe. See CreateRequest.idempotency_key.
+    /// Makes retries safe: the same request with the same key takes effect once.
     public var idempotencyKey: String = ""
     /// The complete team.
     public var team: Team = .init()
@@ -937,9 +935,9 @@ public struct ListTeamsResponse: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "teams", 2: "next_page_token", 3: "directory_version"] }
 }
 
-/// A queue. Its SLA, business hours and automatic emails are the company's, as the settings have
-/// them. The fields for these hold only what the queue overrides: empty or unset means "as the
-/// company".
+/// A queue of cases, which one team serves. Its SLA, business hours and automatic emails are the
+/// company's, as the settings have them. The fields for these hold only what the queue overrides:
+/// null or an empty list means "as the company".
 public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var name: String = ""
@@ -1029,12 +1027,12 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
 
     var box: Box<Fields>
 
-    /// A unique name. Required.
+    /// A unique name.
     public var name: String {
         get { box.value.name }
         _modify { Box.makeUnique(&box); yield &box.value.name }
     }
-    /// The team that the queue belongs to. Required.
+    /// The team that the queue belongs to.
     public var team: String {
         get { box.value.team }
         _modify { Box.makeUnique(&box); yield &box.value.team }
@@ -1044,7 +1042,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.displayName }
         _modify { Box.makeUnique(&box); yield &box.value.displayName }
     }
-    /// The mail addresses, phone numbers and chat widgets routed to this queue.
+    /// The email addresses, phone numbers and chat widgets routed to this queue.
     public var addresses: [String] {
         get { box.value.addresses }
         _modify { Box.makeUnique(&box); yield &box.value.addresses }
@@ -1055,7 +1053,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.keepOpen }
         _modify { Box.makeUnique(&box); yield &box.value.keepOpen }
     }
-    /// If true, a mail that creates a case is acknowledged immediately, unless the mail was
+    /// If true, an email that creates a case is acknowledged immediately, unless the email was
     /// machine-generated. Overrides the setting `send-acknowledgement`.
     public var sendAcknowledgement: Bool? {
         get { box.value.sendAcknowledgement }
@@ -1067,7 +1065,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.acknowledgement }
         _modify { Box.makeUnique(&box); yield &box.value.acknowledgement }
     }
-    /// The signature appended to each mailed reply. At most 4,096 bytes.
+    /// The signature appended to each emailed reply. At most 4,096 bytes.
     public var signature: String {
         get { box.value.signature }
         _modify { Box.makeUnique(&box); yield &box.value.signature }
@@ -1079,7 +1077,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.skills }
     }
     /// How long an agent has to accept a call or chat before it is offered to the next agent, for
-    /// example 30s or 2m. The range is 5s to 7d; empty means 1m. Other cases are assigned directly.
+    /// example 30s or 2m. The range is 5s to 7d. The default is 1m. Other cases are assigned directly.
     public var acceptTimeout: String {
         get { box.value.acceptTimeout }
         _modify { Box.makeUnique(&box); yield &box.value.acceptTimeout }
@@ -1101,8 +1099,8 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.noSla }
         _modify { Box.makeUnique(&box); yield &box.value.noSla }
     }
-    /// The opening hours, for example "mon-fri 08:00-12:00 13:00-17:00, sat 10:00-14:00", or "always".
-    /// Overrides the setting `business-hours`.
+    /// The business hours, for example "mon-fri 08:00-12:00 13:00-17:00, sat 10:00-14:00", or
+    /// "always". Overrides the setting `business-hours`.
     public var businessHours: String {
         get { box.value.businessHours }
         _modify { Box.makeUnique(&box); yield &box.value.businessHours }
@@ -1114,22 +1112,23 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.holidays }
     }
     /// The time zone of the hours and holidays, for example Europe/Stockholm. Overrides the setting
-    /// `zone`.
+    /// `time-zone`.
     public var timeZone: String {
         get { box.value.timeZone }
         _modify { Box.makeUnique(&box); yield &box.value.timeZone }
     }
-    /// If true, supervisors are alerted when a reply or solution is late. The case then appears in a
-    /// separate list for supervisors, and is served before other cases of the same priority. The assignee
-    /// keeps the case. Urgent cases always raise the alert immediately, regardless of this setting.
-    /// Overrides the setting `alert-when-overdue`.
+    /// If true, supervisors are alerted when a response or the resolution is overdue. The case then
+    /// appears in a separate list for supervisors, and is served before other cases of the same
+    /// priority. The assignee keeps the case. Urgent cases always raise the alert immediately,
+    /// regardless of this setting. Overrides the setting `alert-when-overdue`.
     public var alertWhenOverdue: Bool? {
         get { box.value.alertWhenOverdue }
         _modify { Box.makeUnique(&box); yield &box.value.alertWhenOverdue }
     }
-    /// How long a case that needs attention stays with an absent assignee before it returns to the front
-    /// of the queue. A case needs attention if its customer is waiting or its parking time has ended.
-    /// Only opening hours count. Examples: 30m, 2h. The range is 1s to 90d; empty means 30m.
+    /// How long a case that needs attention stays with an absent assignee before it returns to the
+    /// front of the queue. A case needs attention if its customer is waiting or its parking time has
+    /// ended. Only business hours count. Examples: 30m, 2h. The range is 1s to 90d. The default is
+    /// 30m.
     public var unassignAfter: String {
         get { box.value.unassignAfter }
         _modify { Box.makeUnique(&box); yield &box.value.unassignAfter }
@@ -1145,7 +1144,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
     /// "never". Only one reminder is sent. Overrides the setting `remind-after`.
     ///
     /// The wait starts when the question is delivered. Days are counted in the queue's working days,
-    /// and any remaining hours in its opening hours.
+    /// and any remaining hours in its business hours.
     public var remindAfter: String {
         get { box.value.remindAfter }
         _modify { Box.makeUnique(&box); yield &box.value.remindAfter }
@@ -1157,13 +1156,13 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
     }
     /// How long a case waits for an answer before it becomes active again for its assignee. The same
     /// limit applies to a case that was parked (put on hold) without an end time. Days are counted in
-    /// the queue's working days, and any remaining hours in its opening hours. The range is 1s to 90d.
-    /// Overrides the setting `no-reply-timeout`.
+    /// the queue's working days, and any remaining hours in its business hours. The range is 1s to
+    /// 90d. Overrides the setting `no-reply-timeout`.
     public var noReplyTimeout: String {
         get { box.value.noReplyTimeout }
         _modify { Box.makeUnique(&box); yield &box.value.noReplyTimeout }
     }
-    /// The supervisors who are alerted about late or urgent cases, at most 32. Empty means all
+    /// The supervisors who are alerted about overdue or urgent cases, at most 32. Empty means all
     /// supervisors of the team.
     public var supervisors: [String] {
         get { box.value.supervisors }
@@ -1295,7 +1294,7 @@ public struct SavedReply: Hashable, Sendable, ProtoMessage {
 
 /// Adds or replaces a saved reply.
 public struct PutSavedReplyRequest: Hashable, Sendable, CallMessage {
-    /// Makes retries safe. See CreateRequest.idempotency_key.
+    /// Makes retries safe: the same request with the same key takes effect once.
     public var idempotencyKey: String = ""
     /// The complete saved reply.
     public var savedReply: SavedReply = .init()
@@ -1358,18 +1357,18 @@ public struct ListSavedRepliesResponse: Hashable, Sendable, CallMessage {
 /// The live chat and the web form of a site.
 public struct Widget: Hashable, Sendable, ProtoMessage {
     /// A unique name of at most 64 lower-case ASCII letters, digits, `-` and `_`. It is public, as in
-    /// `/chat/NAME`. Required.
+    /// `/chat/NAME`.
     public var name: String
-    /// The queue that gets the cases. Empty selects the default queue.
+    /// The queue that gets the cases. Null for the default queue.
     public var queue: String
     /// The sites that may show the widget, at most 32: `https://shop.example.com`, with a port if it
     /// has one, or `https://*.example.com`. A bare host means `https://`, and a path is left out.
     public var sites: [String]
-    /// The text above the conversation, at most 1,024 bytes. Empty selects a default.
+    /// The text above the conversation, at most 1,024 bytes. Null for a default.
     public var greeting: String
-    /// The privacy policy, an `http` or `https` URL. May be empty.
+    /// The privacy policy, an `http` or `https` URL.
     public var privacyLink: String
-    /// The time at which the signing key was made, or 0 if there is none. Output only.
+    /// The time at which the signing key was made, or null if there is none.
     public var keyCreatedAtMs: Int64
 
     public init(
@@ -1421,7 +1420,7 @@ public struct Widget: Hashable, Sendable, ProtoMessage {
 
 /// Adds or replaces a widget.
 public struct PutWidgetRequest: Hashable, Sendable, CallMessage {
-    /// Makes retries safe. See CreateRequest.idempotency_key.
+    /// Makes retries safe: the same request with the same key takes effect once.
     public var idempotencyKey: String = ""
     /// The complete widget.
     public var widget: Widget = .init()
@@ -1481,13 +1480,13 @@ public struct ListWidgetsResponse: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "widgets", 2: "next_page_token", 3: "directory_version"] }
 }
 
-/// The definition of a custom field. A node checks each new value in `Case.fields` that has this
-/// name. Values of other names are stored unchecked. Customers see neither.
+/// The definition of a custom field. Each new value in `Case.fields` needs one, and must fit it.
+/// Customers see neither.
 public struct CustomField: Hashable, Sendable, ProtoMessage {
-    /// The key in `Case.fields`, and in a search for `KEY:value`: at most 64 ASCII letters, digits, `-`
-    /// and `_`. Required.
+    /// The key in `Case.fields`, and in a search for `KEY:value`: at most 64 ASCII letters, digits,
+    /// `-` and `_`.
     public var name: String
-    /// The label at the desk. Empty selects the name.
+    /// The label at the desk. Null for the name.
     public var displayName: String
     /// The values that the field takes. It can't be changed later.
     public var kind: FieldKind?
@@ -1542,7 +1541,7 @@ public struct CustomField: Hashable, Sendable, ProtoMessage {
 
 /// Adds or replaces a custom field.
 public struct PutFieldRequest: Hashable, Sendable, CallMessage {
-    /// Makes retries safe. See CreateRequest.idempotency_key.
+    /// Makes retries safe: the same request with the same key takes effect once.
     public var idempotencyKey: String = ""
     /// The complete custom field.
     public var field: CustomField = .init()
@@ -1659,7 +1658,7 @@ public struct BlockedSender: Hashable, Sendable, ProtoMessage {
 
 /// Blocks a sender.
 public struct PutBlockedSenderRequest: Hashable, Sendable, CallMessage {
-    /// Makes retries safe. See CreateRequest.idempotency_key.
+    /// Makes retries safe: the same request with the same key takes effect once.
     public var idempotencyKey: String = ""
     /// The sender.
     public var sender: BlockedSender = .init()
@@ -1715,7 +1714,7 @@ public struct ListBlockedSendersResponse: Hashable, Sendable, CallMessage {
 
 /// A request for a widget's new signing key.
 public struct NewSigningKeyRequest: Hashable, Sendable, CallMessage {
-    /// The widget's name. Required.
+    /// The widget's name.
     public var widget: String = ""
 
     public init() {}
@@ -1749,7 +1748,7 @@ public struct NewSigningKeyResponse: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "key"] }
 }
 
-/// No options yet.
+/// Has no fields.
 public struct GetDashboardRequest: Hashable, Sendable, CallMessage {
     public init() {}
 
@@ -1760,9 +1759,9 @@ public struct GetDashboardRequest: Hashable, Sendable, CallMessage {
     }
 }
 
-/// The coordinator's view of the agents' case loads and the waiting cases.
+/// The agents' case loads and the unassigned cases, at this moment.
 public struct Dashboard: Hashable, Sendable, CallMessage {
-    /// All users who may own cases, sorted by name.
+    /// All users who can be assignees, sorted by name.
     public var agents: [AgentLoad] = []
     /// The waiting cases, grouped by queue. Queues without waiting cases are omitted.
     public var queues: [QueueBacklog] = []
@@ -1782,15 +1781,15 @@ public struct Dashboard: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "agents", 2: "queues"] }
 }
 
-/// A user who may own cases.
+/// A user who can be an assignee.
 public struct AgentLoad: Hashable, Sendable, CallMessage {
-    /// The agent's name in the directory.
+    /// The agent's user name.
     public var name: String = ""
     /// Whether the agent is present and accepts new cases.
     public var presence: Presence?
     /// The number of the agent's assigned and open cases.
     public var activeCases: UInt32 = 0
-    /// The agent's maximum number of cases.
+    /// The most cases that the agent may have.
     public var caseLimit: UInt32 = 0
 
     public init() {}
@@ -1816,7 +1815,7 @@ public struct AgentLoad: Hashable, Sendable, CallMessage {
 public struct QueueBacklog: Hashable, Sendable, CallMessage {
     /// The queue.
     public var queue: String = ""
-    /// The team whose agents can take the cases. Empty if the cases wait for a supervisor.
+    /// The team whose agents can take the cases. Null if the cases wait for a supervisor.
     public var team: String = ""
     /// The number of waiting cases.
     public var unassigned: UInt32 = 0
@@ -1848,7 +1847,7 @@ public struct QueueBacklog: Hashable, Sendable, CallMessage {
 
 /// Adds or replaces a queue.
 public struct PutQueueRequest: Hashable, Sendable, CallMessage {
-    /// Makes retries safe. See CreateRequest.idempotency_key.
+    /// Makes retries safe: the same request with the same key takes effect once.
     public var idempotencyKey: String = ""
     /// The complete queue.
     public var queue: Queue = .init()
@@ -1910,14 +1909,14 @@ public struct ListQueuesResponse: Hashable, Sendable, CallMessage {
 
 /// A request to issue a token.
 public struct IssueTokenRequest: Hashable, Sendable, CallMessage {
-    /// See CreateRequest. A repeated call returns the same token ID, but no secret.
+    /// Makes retries safe. A repeated call returns the same token ID, but no secret.
     public var idempotencyKey: String = ""
-    /// The token's assignee. Required.
+    /// The name of the user whose rights the token has.
     public var user: String = ""
     /// The lifetime, for example 30d or 12h. Empty means unlimited, or 7d for a one-time sign-in
     /// token.
     public var lifetime: String = ""
-    /// If true, the token is valid only for a single sign-in to the web UI.
+    /// If true, the token is valid only for a single sign-in to the desk.
     public var singleUse: Bool = false
     /// Tells people the token's use, such as `CRM`. At most 256 bytes.
     public var name: String = ""
@@ -1949,7 +1948,7 @@ public struct IssueTokenResponse: Hashable, Sendable, CallMessage {
     public var tokenID: String = ""
     /// The secret that the client sends. It is returned only once, because only its hash is stored.
     public var secret: String = ""
-    /// The expiry time, or 0 if the token never expires.
+    /// The expiry time, or null if the token never expires.
     package var expiresAtMs: Int64 = 0
 
     public init() {}
@@ -1971,9 +1970,9 @@ public struct IssueTokenResponse: Hashable, Sendable, CallMessage {
 
 /// A request to invite a staff member who is in the directory. Each call makes another link.
 public struct InviteRequest: Hashable, Sendable, CallMessage {
-    /// The staff member's name. Required.
+    /// The staff member's name.
     public var name: String = ""
-    /// The email's language, such as "sv". Empty selects the company's.
+    /// The email's language, such as "sv". Leave it out for the company's.
     public var language: String = ""
     /// If true, no email is sent, and the caller passes the link on.
     public var withoutEmail: Bool = false
@@ -1997,13 +1996,13 @@ public struct InviteRequest: Hashable, Sendable, CallMessage {
 
 /// An invitation.
 public struct InviteResponse: Hashable, Sendable, CallMessage {
-    /// True if the mail server has accepted the email. Then `secret` and `link` are empty.
+    /// True if the mail server has accepted the email. Then `secret` and `link` are null.
     public var emailed: Bool = false
-    /// The reason why the email was not sent. Not set if none was asked for.
+    /// The reason why the email was not sent. Null if none was asked for.
     public var notSentReason: NotSentReason?
     /// The one-time sign-in token.
     public var secret: String = ""
-    /// `DESK-ADDRESS/signin#SECRET`. Empty if the setting `public-url` is.
+    /// The sign-in link. Null without the setting `public-url`.
     public var link: String = ""
     /// The time at which the link expires.
     package var expiresAtMs: Int64 = 0
@@ -2074,7 +2073,7 @@ public struct SignInResponse: Hashable, Sendable, CallMessage {
 
 /// A request to end the caller's session.
 public struct SignOutRequest: Hashable, Sendable, CallMessage {
-    /// Makes retries safe. See CreateRequest.idempotency_key.
+    /// Makes retries safe: the same request with the same key takes effect once.
     public var idempotencyKey: String = ""
 
     public init() {}
@@ -2092,7 +2091,7 @@ public struct SignOutRequest: Hashable, Sendable, CallMessage {
 
 /// A request to replace the token key.
 public struct RotateTokenKeyRequest: Hashable, Sendable, CallMessage {
-    /// Makes retries safe. See CreateRequest.idempotency_key.
+    /// Makes retries safe: the same request with the same key takes effect once.
     public var idempotencyKey: String = ""
 
     public init() {}
@@ -2112,17 +2111,17 @@ public struct RotateTokenKeyRequest: Hashable, Sendable, CallMessage {
 public struct Token: Hashable, Sendable, CallMessage {
     /// The token's ID.
     public var id: String = ""
-    /// The token's assignee.
+    /// The name of the user whose rights the token has.
     public var user: String = ""
     /// The time at which the token was issued.
     package var createdAtMs: Int64 = 0
-    /// The expiry time, or 0 if the token never expires.
+    /// The expiry time, or null if the token never expires.
     package var expiresAtMs: Int64 = 0
     /// True if the token was revoked.
     public var revoked: Bool = false
     /// The token's purpose.
     public var kind: TokenKind?
-    /// Tells people the token's use. May be empty.
+    /// Tells people the token's use.
     public var name: String = ""
 
     public init() {}
@@ -2230,21 +2229,21 @@ public struct SetupProgress: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "mailbox", 2: "signature", 3: "public_url", 4: "business_hours", 5: "sla", 6: "teammates", 7: "backup", 8: "chat", 9: "form", 10: "articles"] }
 }
 
-/// A change of a person's own details. Absent fields stay unchanged.
+/// A change of a person's own details. A key that is left out keeps its value.
 public struct SetPreferencesRequest: Hashable, Sendable, CallMessage {
-    /// Makes retries safe. See CreateRequest.idempotency_key.
+    /// Makes retries safe: the same request with the same key takes effect once.
     public var idempotencyKey: String = ""
     /// The name that colleagues and customers see. An empty one is refused, and so is one with markup, an
     /// address or invisible characters. A colleague's name is refused with `exists`.
     public var displayName: String?
-    /// See `User.signature`. Empty selects the queue's or the company's.
+    /// See `User.signature`. Leave it out for the queue's or the company's.
     public var signature: String?
     /// See `User.language`.
     public var language: String?
     /// True to get emails about assignments, replies and mentions while offline. That needs an email
     /// address.
     public var emailNotifications: Bool?
-    /// The person's name in the directory. The default is the caller.
+    /// The person's user name. The default is the caller.
     public var name: String = ""
 
     public init() {}

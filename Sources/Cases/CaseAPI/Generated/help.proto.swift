@@ -52,7 +52,7 @@ public struct SearchPublicArticlesRequest: Hashable, Sendable, CallMessage {
 
 /// Names an article.
 public struct ReadPublicArticleRequest: Hashable, Sendable, CallMessage {
-    /// The article's ID.
+    /// The article's slug.
     public var slug: String = ""
 
     public init() {}
@@ -68,20 +68,20 @@ public struct ReadPublicArticleRequest: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "slug"] }
 }
 
-/// Some public articles, and the facts that a page shows around them.
+/// Some public articles, and the company's details that a page shows around them.
 public struct PublicArticles: Hashable, Sendable, CallMessage {
     /// The articles.
     public var articles: [PublicArticle] = []
     /// The `page_token` of the next page. Null on the last page.
     public var nextPageToken: String = ""
-    /// The name by which customers know the company. May be empty.
+    /// The name by which customers know the company.
     public var company: String = ""
     /// The code of the company's language, such as "sv".
     public var language: String = ""
     /// The widget whose chat and form a reader is sent to: the first of the default queue, otherwise
-    /// the first of all. Empty if there is none.
+    /// the first of all. Null if there is none.
     public var widget: String = ""
-    /// The email address of the default queue. May be empty.
+    /// The email address of the default queue.
     public var email: String = ""
     /// The company's color, logo and website.
     public var brand: Brand = .init()
@@ -113,11 +113,11 @@ public struct PublicArticles: Hashable, Sendable, CallMessage {
 
 /// An article as customers see it.
 public struct PublicArticle: Hashable, Sendable, CallMessage {
-    /// The article's ID. Its page is `/help/ID`.
+    /// The article's slug. Its page is `/help/SLUG`.
     public var slug: String = ""
     /// The article's title.
     public var title: String = ""
-    /// The article's language as a code, such as `sv`. May be empty.
+    /// The article's language as a code, such as `sv`.
     public var language: String = ""
     /// The start of the text as one plain line of about 160 characters. Only from `Search`.
     public var excerpt: String = ""

@@ -2,21 +2,21 @@
 
 import Primitives
 
-/// The outcome of submitting a mail, chat or call.
+/// The outcome of submitting an email, chat or call.
 public enum SubmitOutcome: UInt8, ProtoEnumeration {
     public typealias RawValue = UInt8
 
     /// A case was created.
     case created = 1
-    /// The mail, chat or call was added to an existing case as the requester's comment.
+    /// The email, chat or call was added to an existing case as the customer's message.
     case replied = 2
-    /// The message was added to an existing case as a third party's comment, or as an internal note if
-    /// it is an automatic reply.
+    /// The message was added to an existing case as a third party's, or as an internal note if it is
+    /// an automatic reply.
     case attached = 3
     /// The message refers to a case that has ended, so a linked follow-up case was created.
     case followUp = 4
-    /// The mail is a delivery report for a mail that we did not send, which means that our address was
-    /// forged. No case was created.
+    /// The email is a delivery report for an email that we did not send, which means that our address
+    /// was forged. No case was created.
     case rejected = 5
     /// The event belongs to an internal call. No case was created.
     case ignored = 6
@@ -33,15 +33,17 @@ public enum SubmitOutcome: UInt8, ProtoEnumeration {
     }
 }
 
-/// One incoming mail, chat or call, as raw bytes.
+/// One incoming email, chat or call, as raw bytes.
 public struct SubmitRequest: Hashable, Sendable, CallMessage {
     public enum Contact: Hashable, Sendable {
         /// An RFC 5322 message of at most 36 MiB. If the message exceeds 4 MiB, its largest attachments
         /// are stored separately.
         case email([UInt8])
-        /// A web chat as JSON (Protocol/Specs/intake.md).
+        /// A web chat's transcript in JSON, with `chatID`, `widget`, `startedAt`, `visitor` and
+        /// `messages`. The source's page Protocol/Specs/intake.md has the format.
         case chat([UInt8])
-        /// A call record as JSON (Protocol/Specs/intake.md).
+        /// A call's record or event in JSON, with `callID`, `callerNumber` and `dialledNumber`. The same
+        /// page has the format.
         case call([UInt8])
     }
 
@@ -80,20 +82,20 @@ public struct SubmitRequest: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "email", 2: "chat", 3: "call", 4: "queue", 105: "voicemail"] }
 }
 
-/// The result of submitting a mail, chat or call.
+/// The result of submitting an email, chat or call.
 public struct SubmitResponse: Hashable, Sendable, CallMessage {
-    /// The case that the mail, chat or call belongs to. Empty if there is none.
+    /// The case that the email, chat or call belongs to. Null if there is none.
     package var idText: String = ""
-    /// The outcome. A duplicate reports the original outcome, except that ATTACHED is reported as
-    /// COMMENTED.
+    /// The outcome. A duplicate reports the original outcome, except that `attached` is reported as
+    /// `replied`.
     public var outcome: SubmitOutcome?
     /// True if the same message was accepted earlier, so this request changed nothing.
     public var duplicate: Bool = false
-    /// The key that identifies the mail, chat or call, such as its Message-ID.
+    /// The key that identifies the email, chat or call, such as its Message-ID.
     public var externalKey: String = ""
     /// The case's status now.
     public var status: CaseStatus?
-    /// The case's number, or 0 if there is no case.
+    /// The case's number, or null if there is no case.
     public var number: CaseNumber = 0
 
     public init() {}
@@ -118,14 +120,14 @@ public struct SubmitResponse: Hashable, Sendable, CallMessage {
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "outcome", 3: "duplicate", 4: "external_key", 5: "status", 330: "number"] }
 
-    /// The case that the mail, chat or call belongs to. Empty if there is none.
+    /// The case that the email, chat or call belongs to. Null if there is none.
     public var id: CaseID? {
         get { CaseID(idText) }
         set { idText = newValue?.description ?? "" }
     }
 }
 
-/// Asks for refused mails.
+/// Asks for rejected emails.
 public struct ListRejectedRequest: Hashable, Sendable, CallMessage {
     /// The most emails on the page, from 1 to 500. The default is 100.
     public var pageSize: UInt32 = 0
@@ -147,11 +149,11 @@ public struct ListRejectedRequest: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "page_size", 2: "page_token"] }
 }
 
-/// A refused mail, for which no case was created.
+/// A rejected email, for which no case was created.
 public struct RejectedEmail: Hashable, Sendable, CallMessage {
-    /// The arrival time, in milliseconds since 1970.
+    /// The arrival time.
     package var createdAtMs: Int64 = 0
-    /// The address of the sending mail system. May be empty.
+    /// The address of the sending email system.
     public var from: String = ""
     /// The reason.
     public var reason: String = ""
@@ -173,9 +175,9 @@ public struct RejectedEmail: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "created_at", 2: "from", 3: "reason"] }
 }
 
-/// Refused mails.
+/// Rejected emails.
 public struct ListRejectedResponse: Hashable, Sendable, CallMessage {
-    /// The mails, newest first.
+    /// The emails, newest first.
     public var emails: [RejectedEmail] = []
     /// The `page_token` of the next page. Null on the last page.
     public var nextPageToken: String = ""
@@ -197,7 +199,7 @@ public struct ListRejectedResponse: Hashable, Sendable, CallMessage {
 
 /// Adds or removes the sample cases.
 public struct SamplesRequest: Hashable, Sendable, CallMessage {
-    /// Makes retries safe. See CreateRequest.idempotency_key.
+    /// Makes retries safe: the same request with the same key takes effect once.
     public var idempotencyKey: String = ""
 
     public init() {}

@@ -2,16 +2,16 @@
 
 import Primitives
 
-/// An answer to a question that customers ask. A cluster has at most 500.
+/// An answer to a question that customers ask. There can be 500.
 public struct Article: Hashable, Sendable, CallMessage {
-    /// Identifies the article, also in URLs: at most 100 of the characters a to z, 0 to 9, `-` and `_`.
-    /// Required.
+    /// Identifies the article, also in URLs: at most 100 of the characters a to z, 0 to 9, `-` and
+    /// `_`.
     public var slug: String = ""
-    /// The title, on one line of at most 256 bytes. Required.
+    /// The title, on one line of at most 256 bytes.
     public var title: String = ""
-    /// The text in Markdown, at most 16,384 bytes. May be empty.
+    /// The text in Markdown, at most 16,384 bytes.
     public var text: String = ""
-    /// The language as a code, such as `sv` or `pt-BR`. May be empty.
+    /// The language as a code, such as `sv` or `pt-BR`.
     public var language: String = ""
     /// True if anybody may read the title and the text. Otherwise the article is internal.
     public var `public`: Bool = false
@@ -23,15 +23,15 @@ public struct Article: Hashable, Sendable, CallMessage {
     /// Starts at 1, and every change increases it by one. In `Put`, the version that the caller read:
     /// the call fails with the kind `directory-changed` if the article has another. 0 disables the check.
     public var version: UInt64 = 0
-    /// The directory name of this version's author. Empty if the cluster wrote it. Output only.
+    /// The user name of this version's author. Null for a sample.
     public var updatedBy: String = ""
-    /// The author's display name. Output only.
+    /// The author's display name.
     public var updatedByName: String = ""
-    /// The time at which this version was written. Output only.
+    /// The time at which this version was written.
     package var updatedAtMs: Int64 = 0
-    /// The number of example questions, also where they are left out. Output only.
+    /// The number of example questions, also where they are left out.
     public var questionCount: UInt32 = 0
-    /// The size of the text in bytes, also where it is left out. Output only.
+    /// The size of the text in bytes, also where it is left out.
     public var textBytes: UInt32 = 0
 
     public init() {}
@@ -73,7 +73,7 @@ public struct Article: Hashable, Sendable, CallMessage {
 
 /// A request for one article.
 public struct GetArticleRequest: Hashable, Sendable, CallMessage {
-    /// The article's name. Required.
+    /// The article's slug.
     public var slug: String = ""
     /// The version to read, or 0 for the current one. The 20 versions before the current one are kept.
     public var version: UInt64 = 0
@@ -148,7 +148,7 @@ public struct ListArticlesResponse: Hashable, Sendable, CallMessage {
 
 /// A request for the versions of an article.
 public struct ArticleVersionsRequest: Hashable, Sendable, CallMessage {
-    /// The article's name. Required.
+    /// The article's slug.
     public var slug: String = ""
     /// The most versions on the page, from 1 to 500. The default is 100.
     public var pageSize: UInt32 = 0
@@ -221,7 +221,7 @@ public struct PutArticleRequest: Hashable, Sendable, CallMessage, CustomReflecta
 
     var box: Box<Fields>
 
-    /// Makes retries safe. See CreateRequest.idempotency_key.
+    /// Makes retries safe: the same request with the same key takes effect once.
     public var idempotencyKey: String {
         get { box.value.idempotencyKey }
         _modify { Box.makeUnique(&box); yield &box.value.idempotencyKey }
@@ -259,9 +259,9 @@ public struct PutArticleRequest: Hashable, Sendable, CallMessage, CustomReflecta
 
 /// A request to add an example question.
 public struct AddQuestionRequest: Hashable, Sendable, CallMessage {
-    /// Makes retries safe. See CreateRequest.idempotency_key.
+    /// Makes retries safe: the same request with the same key takes effect once.
     public var idempotencyKey: String = ""
-    /// The article's name. Required.
+    /// The article's slug.
     public var slug: String = ""
     /// The question. Erasing a customer does not change articles, so it must hold no personal data.
     public var question: String = ""

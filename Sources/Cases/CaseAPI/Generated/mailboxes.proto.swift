@@ -56,13 +56,13 @@ public struct Mailbox: Hashable, Sendable, CallMessage, CustomReflectable {
 
     var box: Box<Fields>
 
-    /// The mailbox's mail address. Required.
+    /// The mailbox's email address.
     public var email: String {
         get { box.value.email }
         _modify { Box.makeUnique(&box); yield &box.value.email }
     }
-    /// The queue that receives the mailbox's mail. Empty selects the queue that already lists the
-    /// address, or the default queue if none does.
+    /// The queue that receives the mailbox's email. Null for the queue that already lists the address,
+    /// or the default queue if none does.
     public var queue: String {
         get { box.value.queue }
         _modify { Box.makeUnique(&box); yield &box.value.queue }
@@ -72,36 +72,35 @@ public struct Mailbox: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.imap }
         _modify { Box.makeUnique(&box); yield &box.value.imap }
     }
-    /// `smtps://HOST[:PORT]`, or `smtp://` for STARTTLS. A bare host means port 587. Empty, for a
+    /// `smtps://HOST[:PORT]`, or `smtp://` for STARTTLS. A bare host means port 587. Null, for a
     /// mailbox with a password, sets `uses_relay`.
     public var smtp: String {
         get { box.value.smtp }
         _modify { Box.makeUnique(&box); yield &box.value.smtp }
     }
-    /// The user name for signing in. If empty, the mail address is used.
+    /// The user name for signing in. If it is null, the email address is used.
     public var user: String {
         get { box.value.user }
         _modify { Box.makeUnique(&box); yield &box.value.user }
     }
-    /// The name of the OAuth provider, which also determines the IMAP and SMTP servers. Empty if the
+    /// The name of the OAuth provider, which also determines the IMAP and SMTP servers. Null if the
     /// mailbox uses a password.
     public var provider: String {
         get { box.value.provider }
         _modify { Box.makeUnique(&box); yield &box.value.provider }
     }
-    /// The time at which the mailbox was first connected, in milliseconds since 1970. Output only.
+    /// The time at which the mailbox was first connected.
     package var connectedAtMs: Int64 {
         get { box.value.connectedAtMs }
         _modify { Box.makeUnique(&box); yield &box.value.connectedAtMs }
     }
-    /// The reasons why the mailbox cannot read, send or keep copies, in the server's own words. Empty
-    /// if all of that works. Output only.
+    /// The reasons why the mailbox cannot read, send or keep copies, in the server's own words. Null
+    /// if all of that works.
     public var error: String {
         get { box.value.error }
         _modify { Box.makeUnique(&box); yield &box.value.error }
     }
-    /// True if a test mail showed that the mailbox receives mail sent to `name+tag@domain`. Output
-    /// only.
+    /// True if a test email showed that the mailbox receives email sent to `name+tag@domain`.
     public var plusAddressing: Bool {
         get { box.value.plusAddressing }
         _modify { Box.makeUnique(&box); yield &box.value.plusAddressing }
@@ -118,14 +117,13 @@ public struct Mailbox: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.usesRelay }
     }
     /// Which of the emails that were in the inbox at the first connection become cases: `all`,
-    /// `unread` or `today`. Empty while the admin has not chosen: then only the unread ones since
-    /// the day before do. Later emails always become cases.
+    /// `unread` or `today`. Null while the admin has not chosen: then only the unread ones since the
+    /// day before do. Later emails always become cases.
     public var imports: String {
         get { box.value.imports }
         _modify { Box.makeUnique(&box); yield &box.value.imports }
     }
     /// The emails that were in the inbox at the first connection. All zero if none was left out.
-    /// Output only.
     public var inbox: InboxCounts {
         get { box.value.inbox }
         _modify { Box.makeUnique(&box); yield &box.value.inbox }
@@ -173,9 +171,9 @@ public struct InboxCounts: Hashable, Sendable, CallMessage {
 
 /// The admin's choice about the emails that were in an inbox when it was connected.
 public struct ImportMailboxRequest: Hashable, Sendable, CallMessage {
-    /// The mailbox. Required.
+    /// The mailbox.
     public var email: String = ""
-    /// See `Mailbox.imports`. Required.
+    /// See `Mailbox.imports`.
     public var imports: String = ""
 
     public init() {}
@@ -195,8 +193,8 @@ public struct ImportMailboxRequest: Hashable, Sendable, CallMessage {
 
 /// An OAuth 2 provider, and the application that the admin registered there.
 public struct EmailProvider: Hashable, Sendable, ProtoMessage {
-    /// The provider's name. Required. `google` and `microsoft` are predefined and need only a client
-    /// ID and secret.
+    /// The provider's name. `google` and `microsoft` are predefined and need only a client ID and
+    /// secret.
     public var name: String
     /// The URL of the authorization endpoint, `https://…`. It may include a query string.
     public var authorizeURL: String
@@ -208,7 +206,7 @@ public struct EmailProvider: Hashable, Sendable, ProtoMessage {
     public var imap: String
     /// The SMTP server, in the format of `Mailbox.smtp`.
     public var smtp: String
-    /// The application's id.
+    /// The application's ID.
     public var clientID: String
 
     public init(
@@ -317,7 +315,7 @@ public struct ListProvidersResponse: Hashable, Sendable, CallMessage {
 
 /// A mailbox to connect.
 public struct PutMailboxRequest: Hashable, Sendable, CallMessage {
-    /// The mailbox's settings. Required.
+    /// The mailbox's settings.
     public var mailbox: Mailbox = .init()
     /// The mailbox's password. Required unless the mailbox uses an OAuth provider.
     public var password: String = ""
@@ -356,7 +354,7 @@ public struct PutMailboxRequest: Hashable, Sendable, CallMessage {
 
 /// The result of connecting a mailbox. It says whether an OAuth sign-in is still needed.
 public struct PutMailboxResponse: Hashable, Sendable, CallMessage {
-    /// The address at which the admin signs in; empty once the mailbox is connected.
+    /// The address at which the admin signs in; null once the mailbox is connected.
     public var authorizeURL: String = ""
     /// The emails in the inbox, if the mailbox was connected for the first time.
     public var inbox: InboxCounts = .init()
@@ -400,7 +398,7 @@ public struct AuthorizeRequest: Hashable, Sendable, CallMessage {
 
 /// A provider to store.
 public struct PutProviderRequest: Hashable, Sendable, CallMessage {
-    /// The provider's settings. Required.
+    /// The provider's settings.
     public var provider: EmailProvider = .init()
     /// The application's secret.
     public var clientSecret: String = ""
@@ -429,14 +427,14 @@ public struct PutProviderRequest: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "provider", 2: "client_secret", 3: "create_only", 4: "rename_from"] }
 }
 
-/// A request to send a test mail from a mailbox to itself. The mail creates a case when it arrives.
+/// A request to send a test email from a mailbox to itself. The email creates a case when it
+/// arrives.
 public struct TestMailboxRequest: Hashable, Sendable, CallMessage {
-    /// The mailbox. Required.
+    /// The mailbox.
     public var email: String = ""
     /// The address to use as the customer of the resulting case. An agent's reply is sent there.
-    /// Required.
     public var replyTo: String = ""
-    /// Identifies this test. A call with a new key sends a new mail. Required.
+    /// Identifies this test. A call with a new key sends a new email.
     public var key: String = ""
 
     public init() {}
@@ -456,11 +454,11 @@ public struct TestMailboxRequest: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "email", 2: "reply_to", 3: "key"] }
 }
 
-/// The progress of a test mail.
+/// The progress of a test email.
 public struct TestMailboxResponse: Hashable, Sendable, CallMessage {
     /// The steps that have succeeded, in order.
     public var steps: [TestStep] = []
-    /// Why the next step failed; empty if none did.
+    /// Why the next step failed; null if none did.
     public var error: String = ""
     /// The test has ended.
     public var done: Bool = false
@@ -482,7 +480,7 @@ public struct TestMailboxResponse: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "steps", 2: "error", 3: "done"] }
 }
 
-/// One step of a test mail.
+/// One step of a test email.
 public struct TestStep: Hashable, Sendable, CallMessage {
     /// The step's name: `signed-in`, `sent`, `arrived`, `tags`, `no-tags` or `case`.
     public var step: String = ""

@@ -16,16 +16,16 @@ public enum CaseStatus: UInt8, ProtoEnumeration {
     case open = 4
     /// On hold for internal input.
     case parked = 5
-    /// Waits for the customer or an external party.
+    /// Waits for the customer or a third party.
     case pending = 6
-    /// A solution was sent. The customer can respond until `due_at`, when the case closes.
+    /// A solution was sent. The customer can reopen the case until `next_timer_at`, when it closes.
     case resolved = 7
-    /// Finished.
+    /// The case has ended. A later message from the customer opens a follow-up case.
     case closed = 8
     /// The case was moved to the archive during the night after it was closed.
     case archived = 9
-    /// The case is in the recycle bin, visible only to supervisors. Its content is erased at the time
-    /// `due_at`, but its audit hash chain is kept.
+    /// The case is in the trash, which only supervisors see. Its content is erased at `next_timer_at`,
+    /// but its audit log's hashes are kept.
     case deleted = 10
 
     public var label: String {
@@ -64,7 +64,7 @@ public enum Role: UInt8, ProtoEnumeration {
     /// The role in which the cluster itself acts, for example when a timer fires. No token ever has
     /// this role.
     case system = 7
-    /// A program that submits incoming mails, chats or calls.
+    /// A program that submits incoming emails, chats or calls.
     case intake = 8
     /// Another system, such as a CRM, that reads and changes the cases of its teams, or of all teams if
     /// it has none. It is never an assignee, and can't resolve, close, delete, redact or erase.
@@ -93,17 +93,19 @@ public enum ListOrder: UInt8, ProtoEnumeration {
     case newest = 1
     /// Oldest first.
     case oldest = 2
-    /// The order in which a queue is served: by priority, then `Case.turn`, then waiting time.
+    /// The order in which a queue is served, for new and escalated cases: by priority; then those with
+    /// a supervisor alert, those back from an absent assignee, and escalated ones; then by waiting
+    /// time.
     case queue = 3
     /// Most recently changed first.
     case updated = 4
-    /// Earliest reply or solution deadline first. Cases without a deadline are omitted.
+    /// Earliest response or resolution deadline first. Cases without a deadline are omitted.
     case due = 5
     /// Active cases, newest first, followed by ended cases, most recently ended first.
     case activeFirst = 6
-    /// By `Case.stage`. Within a stage, urgent cases come first, then the earliest `Case.ranked_at`, the
-    /// highest priority and the oldest case. The last stage has the most recently changed case first.
-    /// Staff only.
+    /// The order of the desk's lists: unassigned cases, then those that wait for their assignee, then
+    /// pending, parked and ended ones. Within each, urgent cases and early deadlines come first. Staff
+    /// only.
     case work = 7
 
     public var label: String {
@@ -198,7 +200,7 @@ public enum WorkStage: UInt8, ProtoEnumeration {
 public enum CaseChannel: UInt8, ProtoEnumeration {
     public typealias RawValue = UInt8
 
-    /// E-mail.
+    /// Email.
     case email = 1
     /// Web chat.
     case chat = 2
@@ -230,10 +232,10 @@ public enum LinkKind: UInt8, ProtoEnumeration {
     case relatedTo = 2
     /// The other case continues this one.
     case followedUpBy = 3
-    /// This case was merged into the other one. Output only. Staff only.
+    /// This case was merged into the other one. A request can't have it. Staff only.
     case mergedInto = 4
     /// The other case was merged into this one, provided that it has the opposite link: an interrupted
-    /// merge leaves only this half. Output only. Staff only.
+    /// merge leaves only this half. A request can't have it. Staff only.
     case mergedFrom = 5
 
     public var label: String {
@@ -324,21 +326,21 @@ public enum HandOverReason: UInt8, ProtoEnumeration {
     }
 }
 
-/// Describes how a case treats mail from an address other than the requester's. None of these values
-/// gives the sender access to the case.
+/// Describes how a case treats email from an address other than the requester's. None of these
+/// values gives the sender access to the case.
 public enum SenderKind: UInt8, ProtoEnumeration {
     public typealias RawValue = UInt8
 
-    /// An unclassified sender. Their mails change the case's status only if they reply to one of our
-    /// mails.
+    /// An unclassified sender. Their emails change the case's status only if they reply to one of our
+    /// emails.
     case other = 1
-    /// The sender is the customer, writing from another address. Mail from this address changes the
-    /// case's status. A follow-up case created by such a mail belongs to the customer.
+    /// The sender is the customer, writing from another address. Email from this address changes the
+    /// case's status. A follow-up case created by such an email belongs to the customer.
     case customer = 2
-    /// A person involved in the case. Their mails change the case's status, and they are copied on
+    /// A person involved in the case. Their emails change the case's status, and they are copied on
     /// replies.
     case participant = 3
-    /// An automated sender. Its mails are stored as notes and never change the status.
+    /// An automated sender. Its emails are stored as notes and never change the status.
     case automated = 4
 
     public var label: String {
@@ -470,7 +472,7 @@ public enum Scoring: UInt8, ProtoEnumeration {
 
     /// By the pieces of words that question and article share. It needs no model.
     case lexical = 1
-    /// The mean of the score by pieces and the cosine of the embeddings.
+    /// The mean of the lexical score and the cosine of the embeddings.
     case hybrid = 2
 
     public var label: String {
@@ -487,7 +489,7 @@ public enum AlertReason: UInt8, ProtoEnumeration {
 
     /// The deadline for a reply has passed.
     case responseOverdue = 1
-    /// The deadline for a solution has passed.
+    /// The deadline for the resolution has passed.
     case resolutionOverdue = 2
     /// The case is urgent.
     case urgent = 3
@@ -501,13 +503,13 @@ public enum AlertReason: UInt8, ProtoEnumeration {
     }
 }
 
-/// The kind of a history entry.
+/// The kind of an entry.
 public enum EntryKind: UInt8, ProtoEnumeration {
     public typealias RawValue = UInt8
 
     /// The case was created. The text is the first message.
     case created = 1
-    /// A public comment.
+    /// A public message, from the customer, staff, an integration or a third party.
     case reply = 2
     /// An internal note. Staff only.
     case note = 3
@@ -518,19 +520,19 @@ public enum EntryKind: UInt8, ProtoEnumeration {
     /// A field, tag or link changed. If `field` is `triggers`, the text instead names the triggers that
     /// acted on the new case, one on each line, for staff only.
     case field = 6
-    /// A mail, chat or call was attached to the case.
+    /// An email, chat or call was attached to the case.
     case interaction = 7
-    /// The survey was answered.
+    /// The customer rated the case.
     case rating = 8
     /// Content was erased.
     case erased = 9
     /// The outcome of the email of the entry `entry` to the recipient `to`. The text is the reason for
-    /// a failure, and empty on success. If `field` is `emailed` or `no-address`, the entry instead
+    /// a failure, and empty on success. If `field` is `emailed` or `no_email`, the entry instead
     /// records the email with a chat's unseen replies, or that none could be sent. Staff only.
     case delivery = 10
     /// An AI agent's draft of an answer. Staff only.
     case draft = 15
-    /// A review. `new_value` holds the rating, and the text holds the remarks. Staff only.
+    /// A review. `new_value` holds the rating, and the text holds the comment. Staff only.
     case review = 16
     /// A supervisor removed the entry `entry`, or only its attachment `attachment`.
     /// If `field` is "words", they removed chosen words instead. Staff only.
@@ -625,14 +627,14 @@ public struct NamedValue: Hashable, Sendable, ProtoMessage {
 
 /// The case's customer.
 public struct Requester: Hashable, Sendable, ProtoMessage {
-    /// The customer's identity: a name from the directory, or a URI that starts with `mailto:`, `tel:`
-    /// or `visitor:`.
+    /// The identity that the case belongs to: a user name, or a URI that starts with `mailto:`, `tel:`
+    /// or `visitor:`. A request may leave it out, and give `email`, `phone` or `name`.
     public var identity: UserID
-    /// The name that the customer gave. May be empty.
+    /// The name that the customer gave.
     public var name: String
-    /// The mail address for replies. May be empty.
+    /// The email address for replies.
     public var email: String
-    /// The phone number in E.164 format. May be empty.
+    /// The phone number in E.164 format.
     public var phone: String
 
     public init(
@@ -676,7 +678,7 @@ public struct Requester: Hashable, Sendable, ProtoMessage {
 public struct Visitor: Hashable, Sendable, ProtoMessage {
     /// The widget's name.
     public var widget: String
-    /// The site's id for the signed-in user (`sub` of the JWT). Empty if the visitor only typed their
+    /// The site's ID for the signed-in user (`sub` of the JWT). Null if the visitor only typed their
     /// name and address, or the case has since changed its customer.
     public var signedAs: String
     /// True while the visitor has said no more than a greeting, so that a later line gives the title.
@@ -718,8 +720,8 @@ public struct Visitor: Hashable, Sendable, ProtoMessage {
 public struct Spam: Hashable, Sendable, ProtoMessage {
     /// The reason.
     public var reason: SpamReason
-    /// The trigger's name, the blocked address, domain or number, the widget's name, or the name of the
-    /// person who marked the case. Empty once the case is erased.
+    /// The trigger's name, the blocked address, domain or number, the widget's name, or the name of
+    /// the person who marked the case. Null once the case is erased.
     public var source: String
 
     public init(
@@ -753,12 +755,12 @@ public struct Spam: Hashable, Sendable, ProtoMessage {
 public struct CaseLink: Hashable, Sendable, CallMessage {
     /// The relation between the cases.
     public var kind: LinkKind?
-    /// The other case's id, 13 characters. A request may give its number instead.
+    /// The other case's ID. A request may give its number instead.
     package var idText: String = ""
     /// If the linked case was created from a message of this case, this is the number of that
-    /// message's history entry. Otherwise 0. Output only.
+    /// message's entry. Otherwise null.
     public var entry: UInt64 = 0
-    /// The other case's number. Returned only by Get, and 0 while that case's shard does not answer.
+    /// The other case's number. Only `Cases/Get` returns it, and not while that case is out of reach.
     public var number: CaseNumber = 0
 
     public init() {}
@@ -779,14 +781,14 @@ public struct CaseLink: Hashable, Sendable, CallMessage {
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "kind", 2: "id", 3: "entry", 330: "number"] }
 
-    /// The other case's id, 13 characters. A request may give its number instead.
+    /// The other case's ID. A request may give its number instead.
     public var id: CaseID {
         get { CaseID(idText) ?? .zero }
         set { idText = newValue.description }
     }
 }
 
-/// The author, reason and target of an escalation. Shown to staff only.
+/// The author, reason and target of an escalation. Staff only.
 public struct Escalation: Hashable, Sendable, ProtoMessage {
     /// The user who escalated the case.
     public var author: UserID
@@ -836,9 +838,9 @@ public struct Escalation: Hashable, Sendable, ProtoMessage {
 
 /// An article, as it was when a reply named it.
 public struct ArticleReference: Hashable, Sendable, ProtoMessage {
-    /// The article's ID.
+    /// The article's slug.
     public var slug: String
-    /// The title. Empty unless the article was public. The server fills it in.
+    /// The title. Null unless the article was public.
     public var title: String
     /// The article's version. Staff only.
     public var version: UInt64
@@ -875,14 +877,14 @@ public struct ArticleReference: Hashable, Sendable, ProtoMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "slug", 2: "title", 3: "version"] }
 }
 
-/// The part that articles had in a reply. Customers get only the IDs and titles of the public
+/// The part that articles had in a reply. Customers get only the slugs and titles of the public
 /// articles in `article` and `offered`.
 public struct ArticleUse: Hashable, Sendable, ProtoMessage {
     /// The article that the reply quotes, if any.
     public var article: ArticleReference?
     /// The articles that an AI agent offered, in a chat or in the acknowledgement. At most three.
     public var offered: [ArticleReference]
-    /// The IDs of the articles that were suggested, best first. At most three.
+    /// The slugs of the articles that were suggested, best first. At most three.
     public var suggested: [String]
     /// The way of scoring. Set if suggestions were computed, even if there were none.
     public var scoring: Scoring?
@@ -969,11 +971,11 @@ public enum EscalationTarget: Hashable, Sendable, ProtoMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "queue", 2: "team", 3: "supervisor"] }
 }
 
-/// The external party that a pending case waits for.
+/// The third party that a pending case waits for.
 public struct ThirdPartyWait: Hashable, Sendable, CallMessage {
-    /// Identifies the external party, by address if one is known.
+    /// Identifies the third party, by address if one is known.
     public var party: String = ""
-    /// The reason for waiting. Shown to staff only.
+    /// The reason for waiting. Staff only.
     public var reason: String = ""
 
     public init() {}
@@ -1025,7 +1027,7 @@ public struct SatisfactionRating: Hashable, Sendable, ProtoMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "rating", 2: "text"] }
 }
 
-/// A sender's mail address, with the role that staff gave that sender on a case.
+/// A sender's email address, with the role that staff gave that sender on a case.
 public struct Sender: Hashable, Sendable, ProtoMessage {
     /// The address, without a display name.
     public var email: String
@@ -1064,7 +1066,7 @@ public struct Sender: Hashable, Sendable, ProtoMessage {
 public struct Review: Hashable, Sendable, ProtoMessage {
     /// 1 (poor) to 5 (excellent).
     public var rating: UInt32
-    /// At most 4,096 bytes; may be empty.
+    /// The reviewer's comment.
     public var comment: String
 
     public init(
@@ -1094,7 +1096,7 @@ public struct Review: Hashable, Sendable, ProtoMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "rating", 2: "comment"] }
 }
 
-/// One case, without its history.
+/// A case, or ticket. `Cases/ListEntries` has its messages.
 public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var idText: String = ""
@@ -1295,7 +1297,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
 
     var box: Box<Fields>
 
-    /// 12 characters of Crockford base 32 and a check character.
+    /// The case's ID, of 13 characters.
     package var idText: String {
         get { box.value.idText }
         _modify { Box.makeUnique(&box); yield &box.value.idText }
@@ -1312,13 +1314,12 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.url }
         _modify { Box.makeUnique(&box); yield &box.value.url }
     }
-    /// Increases by one with every accepted command.
+    /// Starts at 1, and increases by one with every change.
     public var version: UInt64 {
         get { box.value.version }
         _modify { Box.makeUnique(&box); yield &box.value.version }
     }
-    /// The current status. The Swift client reads a status that is newer than itself as closed if the
-    /// case has ended, and as open otherwise.
+    /// The current status.
     public var statusIfKnown: CaseStatus? {
         get { box.value.statusIfKnown }
         _modify { Box.makeUnique(&box); yield &box.value.statusIfKnown }
@@ -1354,7 +1355,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.updatedAtMs }
         _modify { Box.makeUnique(&box); yield &box.value.updatedAtMs }
     }
-    /// The responsible agent. Empty if there is none.
+    /// The user name of the responsible agent. Null if there is none.
     public var assignee: String {
         get { box.value.assignee }
         _modify { Box.makeUnique(&box); yield &box.value.assignee }
@@ -1379,7 +1380,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.tags }
         _modify { Box.makeUnique(&box); yield &box.value.tags }
     }
-    /// Custom fields, sorted by name.
+    /// The values of the custom fields, by name.
     public var fields: [NamedValue] {
         get { box.value.fields }
         _modify { Box.makeUnique(&box); yield &box.value.fields }
@@ -1399,34 +1400,34 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.parkedReason }
         _modify { Box.makeUnique(&box); yield &box.value.parkedReason }
     }
-    /// The external party that the case waits for, if any. Staff only.
+    /// The third party that the case waits for, if any. Staff only.
     public var thirdPartyWait: ThirdPartyWait? {
         get { box.value.thirdPartyWait }
         _modify { Box.makeUnique(&box); yield &box.value.thirdPartyWait }
     }
-    /// True if the case is pending and waits for the customer, not for an external party.
+    /// True if the case is pending and waits for the customer, not for a third party.
     public var waitingOnCustomer: Bool {
         get { box.value.waitingOnCustomer }
         _modify { Box.makeUnique(&box); yield &box.value.waitingOnCustomer }
     }
-    /// The time at which the current solution was proposed, or 0 if there is none.
+    /// The time at which the case was resolved. Null if it was not, or has been reopened.
     package var resolvedAtMs: Int64 {
         get { box.value.resolvedAtMs }
         _modify { Box.makeUnique(&box); yield &box.value.resolvedAtMs }
     }
-    /// The time of the next automatic action, or 0 if none is scheduled. Depending on the status, the
-    /// action closes the case, resumes it, withdraws its offer to an agent, or stops waiting for a
+    /// The time of the next automatic action, or null if none is scheduled. Depending on the status,
+    /// the action closes the case, resumes it, withdraws its offer to an agent, or stops waiting for a
     /// reply.
     package var nextTimerAtMs: Int64 {
         get { box.value.nextTimerAtMs }
         _modify { Box.makeUnique(&box); yield &box.value.nextTimerAtMs }
     }
-    /// The time at which the case was closed, or 0.
+    /// The time at which the case was closed, or null.
     package var closedAtMs: Int64 {
         get { box.value.closedAtMs }
         _modify { Box.makeUnique(&box); yield &box.value.closedAtMs }
     }
-    /// The time at which the case was archived, or 0.
+    /// The time at which the case was archived, or null.
     package var archivedAtMs: Int64 {
         get { box.value.archivedAtMs }
         _modify { Box.makeUnique(&box); yield &box.value.archivedAtMs }
@@ -1436,22 +1437,22 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.reopenCount }
         _modify { Box.makeUnique(&box); yield &box.value.reopenCount }
     }
-    /// The requester's latest rating, if any. They themselves don't get one from before a reopening.
+    /// The customer's latest rating, if any. A customer does not get one from before a reopening.
     public var satisfactionRating: SatisfactionRating? {
         get { box.value.satisfactionRating }
         _modify { Box.makeUnique(&box); yield &box.value.satisfactionRating }
     }
-    /// The number of history entries.
+    /// The number of entries.
     public var entryCount: UInt64 {
         get { box.value.entryCount }
         _modify { Box.makeUnique(&box); yield &box.value.entryCount }
     }
-    /// When staff first wrote to the requester; 0 if not yet.
+    /// The time of the first response to the customer. Null if there is none yet.
     package var firstResponseAtMs: Int64 {
         get { box.value.firstResponseAtMs }
         _modify { Box.makeUnique(&box); yield &box.value.firstResponseAtMs }
     }
-    /// The replies that await mail delivery. Returned only by Get. Staff only.
+    /// The replies that await email delivery. Only `Cases/Get` returns it. Staff only.
     public var deliveries: [Delivery] {
         get { box.value.deliveries }
         _modify { Box.makeUnique(&box); yield &box.value.deliveries }
@@ -1461,20 +1462,20 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.lastMessage }
         _modify { Box.makeUnique(&box); yield &box.value.lastMessage }
     }
-    /// The actions that the caller may perform now, by their casectl names, such as "comment" or
-    /// "resolve". Returned only by Get.
+    /// The actions that the caller may perform now, as `Cases/Execute` names them, such as `reply` or
+    /// `resolve`. Only `Cases/Get` returns them.
     public var actions: [String] {
         get { box.value.actions }
         _modify { Box.makeUnique(&box); yield &box.value.actions }
     }
-    /// The address that replies are mailed to. Empty if replies appear only on the customer's page.
-    /// Returned only by Get. Staff only.
+    /// The address that replies are emailed to. Null if replies appear only on the customer's page.
+    /// Only `Cases/Get` returns it. Staff only.
     public var replyTo: String {
         get { box.value.replyTo }
         _modify { Box.makeUnique(&box); yield &box.value.replyTo }
     }
-    /// True if replies cannot reach the customer, who has neither a known mail address nor a customer
-    /// page. Returned only by Get. Staff only.
+    /// True if replies cannot reach the customer, who has neither a known email address nor a customer
+    /// page. Only `Cases/Get` returns it. Staff only.
     public var unreachable: Bool {
         get { box.value.unreachable }
         _modify { Box.makeUnique(&box); yield &box.value.unreachable }
@@ -1485,18 +1486,18 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.hasUnreadFeedback }
         _modify { Box.makeUnique(&box); yield &box.value.hasUnreadFeedback }
     }
-    /// The CC addresses for replies. Returned only by Get. Staff only.
+    /// The Cc addresses for replies. Only `Cases/Get` returns it. Staff only.
     public var cc: [String] {
         get { box.value.cc }
         _modify { Box.makeUnique(&box); yield &box.value.cc }
     }
-    /// The service-level deadline for the next reply. 0 if the customer awaits no reply or no service
-    /// level applies. Staff only.
+    /// The SLA deadline of the next response. Null if the customer awaits none, or no SLA target
+    /// applies. Staff only.
     package var responseDueAtMs: Int64 {
         get { box.value.responseDueAtMs }
         _modify { Box.makeUnique(&box); yield &box.value.responseDueAtMs }
     }
-    /// The service-level deadline for a solution. 0 if there is none, or while the case is parked or
+    /// The SLA deadline of the resolution. Null if there is none, or while the case is parked or
     /// pending. Staff only.
     package var resolutionDueAtMs: Int64 {
         get { box.value.resolutionDueAtMs }
@@ -1527,14 +1528,14 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.alerts }
         _modify { Box.makeUnique(&box); yield &box.value.alerts }
     }
-    /// An AI agent's latest draft, if any. It is cleared when a reply is sent. Returned only by Get.
-    /// Staff only.
+    /// An AI agent's latest draft, if any. It is cleared when a reply is sent. Only `Cases/Get`
+    /// returns it. Staff only.
     public var draft: Draft? {
         get { box.value.draft }
         _modify { Box.makeUnique(&box); yield &box.value.draft }
     }
-    /// True if the case became active again because its wait for an answer timed out. The next message
-    /// clears the flag. Staff only.
+    /// True if the case became active again because the customer did not reply in time. The next
+    /// message clears the flag. Staff only.
     public var replyTimedOut: Bool {
         get { box.value.replyTimedOut }
         _modify { Box.makeUnique(&box); yield &box.value.replyTimedOut }
@@ -1544,7 +1545,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.isRejected }
         _modify { Box.makeUnique(&box); yield &box.value.isRejected }
     }
-    /// The mail addresses to which staff gave a role on this case, such as customer or participant.
+    /// The email addresses to which staff gave a role on this case, such as customer or participant.
     /// Staff only.
     public var senders: [Sender] {
         get { box.value.senders }
@@ -1565,8 +1566,8 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.assigneeName }
         _modify { Box.makeUnique(&box); yield &box.value.assigneeName }
     }
-    /// True for a case that Intake.AddSamples made. Its emails count as delivered, but never leave.
-    /// Staff only.
+    /// True for a made-up case, which an admin added to try the desk. Its emails count as delivered,
+    /// but never leave. Staff only.
     public var isSample: Bool {
         get { box.value.isSample }
         _modify { Box.makeUnique(&box); yield &box.value.isSample }
@@ -1603,7 +1604,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.needsCallBack }
         _modify { Box.makeUnique(&box); yield &box.value.needsCallBack }
     }
-    /// True if a merge has closed the case. Its customer's comments then go to the case that goes on,
+    /// True if a merge has closed the case. Its customer's messages then go to the case that goes on,
     /// which `links` names. A customer finds it there only if that case is theirs too.
     public var isMerged: Bool {
         get { box.value.isMerged }
@@ -1646,14 +1647,13 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 330: "number", 420: "url", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "assignee", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "third_party_wait", 34: "waiting_on_customer", 20: "resolved_at", 21: "next_timer_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "satisfaction_rating", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "reply_to", 45: "unreachable", 46: "has_unread_feedback", 44: "cc", 32: "response_due_at", 33: "resolution_due_at", 320: "ranked_at", 40: "queued_at", 42: "turn", 54: "alerts", 41: "draft", 50: "reply_timed_out", 310: "is_rejected", 55: "senders", 56: "review", 70: "stage", 71: "assignee_name", 80: "is_sample", 81: "spam", 90: "visitor", 95: "chat", 105: "call", 106: "call_count", 107: "needs_call_back", 140: "is_merged", 150: "scheduled_reply", 340: "is_unverified", 240: "mentions", 440: "external_id"] }
 
-    /// 12 characters of Crockford base 32 and a check character.
+    /// The case's ID, of 13 characters.
     public var id: CaseID {
         get { CaseID(idText) ?? .zero }
         set { idText = newValue.description }
     }
 
-    /// The current status. The Swift client reads a status that is newer than itself as closed if the
-    /// case has ended, and as open otherwise.
+    /// The current status.
     public var status: CaseStatus {
         get { statusIfKnown ?? (closedAtMs == 0 ? .open : .closed) }
         set { statusIfKnown = newValue }
@@ -1666,7 +1666,7 @@ public struct Mention: Hashable, Sendable, CallMessage {
     public var name: String = ""
     /// The note's author.
     public var author: String = ""
-    /// The number of the note's history entry.
+    /// The number of the note's entry.
     public var entry: UInt64 = 0
     /// The time of the note.
     package var createdAtMs: Int64 = 0
@@ -1692,7 +1692,7 @@ public struct Mention: Hashable, Sendable, CallMessage {
 
 /// A reply that is sent later. A case has at most one.
 public struct ScheduledReply: Hashable, Sendable, CallMessage {
-    /// The number of the history entry that holds the reply.
+    /// The number of the entry that holds the reply.
     public var entry: UInt64 = 0
     /// The user who wrote the reply, and in whose name it is sent.
     public var author: String = ""
@@ -1706,8 +1706,8 @@ public struct ScheduledReply: Hashable, Sendable, CallMessage {
     public var resolves: Bool = false
     /// True if the reply leaves the case open instead of setting it to pending.
     public var keepOpen: Bool = false
-    /// The text, the attachments, and the Cc and Bcc recipients. Returned only by Get, and not to AI
-    /// agents.
+    /// The text, the attachments, and the Cc and Bcc recipients. Only `Cases/Get` returns it, and not
+    /// to AI agents.
     public var message: Entry?
 
     public init() {}
@@ -1744,12 +1744,11 @@ public struct LiveChat: Hashable, Sendable, CallMessage {
     /// True while replies go to the widget. False once an email or a message from the customer's page
     /// has joined the case, its customer has changed, or the visitor has ended the chat.
     public var isLive: Bool = false
-    /// The visitor has seen all history entries up to this number.
+    /// The visitor has seen all entries up to this number.
     public var seenThrough: UInt64 = 0
-    /// True if the visitor has closed the page, as far as the node has heard. Returned only by Get.
-    /// Staff only.
+    /// True if the visitor is known to have closed the page. Only `Cases/Get` returns it. Staff only.
     public var hasLeft: Bool = false
-    /// True if unseen replies have an email address to go to. Returned only by Get.
+    /// True if unseen replies have an email address to go to. Only `Cases/Get` returns it.
     public var hasEmail: Bool = false
 
     public init() {}
@@ -1783,11 +1782,11 @@ public struct PhoneCall: Hashable, Sendable, CallMessage {
     public var state: CallState?
     /// The time of the earliest event.
     package var startedAtMs: Int64 = 0
-    /// The time of the first answer, or 0.
+    /// The time of the first answer, or null.
     package var answeredAtMs: Int64 = 0
-    /// The time of the hangup. 0 if none was reported, also if the call has timed out.
+    /// The time of the hangup. Null if none was reported, also if the call has timed out.
     package var endedAtMs: Int64 = 0
-    /// The agent who answered last, or who made an outgoing call. Empty if the directory does not know
+    /// The agent who answered last, or who made an outgoing call. Null if the directory does not know
     /// `answering_number`.
     public var agent: String = ""
     /// The extension, number or name of the staff's side, as the phone system gave it.
@@ -1846,7 +1845,7 @@ public struct SupervisorAlert: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "reason", 2: "since"] }
 }
 
-/// An AI agent's draft of an answer.
+/// An AI agent's draft of a reply.
 public struct Draft: Hashable, Sendable, CallMessage {
     /// The suggested reply, in Markdown.
     public var text: String = ""
@@ -1876,14 +1875,14 @@ public struct Draft: Hashable, Sendable, CallMessage {
 public struct LastMessage: Hashable, Sendable, CallMessage {
     /// The start of the message without markup, as one line of at most 160 bytes.
     public var text: String = ""
-    /// The author, usually as a user name. A third party appears by mail address, and staff in a
-    /// chat appear by chat name. Empty if staff recorded the message on the customer's behalf.
+    /// The author, usually as a user name. A third party appears by email address, and staff in a chat
+    /// appear by chat name. Null if staff recorded the message on the customer's behalf.
     public var from: String = ""
     /// True if the message counts as coming from the customer rather than from staff.
     public var fromCustomer: Bool = false
     /// The time of the message.
     package var createdAtMs: Int64 = 0
-    /// The display name of a member of staff; empty for customers.
+    /// The display name of a member of staff. Null for customers.
     public var fromName: String = ""
 
     public init() {}
@@ -1907,7 +1906,7 @@ public struct LastMessage: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "text", 2: "from", 3: "from_customer", 4: "created_at", 5: "from_name"] }
 }
 
-/// A mail to the customer that has not been delivered yet.
+/// An email to the customer that has not been delivered yet.
 public struct Delivery: Hashable, Sendable, CallMessage {
     /// The number of the entry that the email holds.
     public var entry: UInt64 = 0
@@ -1915,14 +1914,14 @@ public struct Delivery: Hashable, Sendable, CallMessage {
     public var attempts: UInt32 = 0
     /// The time of the next attempt.
     package var nextAtMs: Int64 = 0
-    /// The reason why the last attempt failed. Empty before the first attempt and while an attempt is
+    /// The reason why the last attempt failed. Null before the first attempt and while an attempt is
     /// in flight.
     public var error: String = ""
-    /// The case that the mail belongs to.
+    /// The case that the email belongs to.
     package var caseIDText: String = ""
     /// When the text was written.
     package var sinceMs: Int64 = 0
-    /// 0 for the mail to the customer. Otherwise the recipient's position among the Cc addresses and
+    /// 0 for the email to the customer. Otherwise the recipient's position among the Cc addresses and
     /// then the Bcc addresses, starting at 1.
     public var recipient: UInt32 = 0
 
@@ -1950,7 +1949,7 @@ public struct Delivery: Hashable, Sendable, CallMessage {
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "entry", 2: "attempts", 3: "next_at", 4: "error", 5: "case_id", 6: "since", 7: "recipient"] }
 
-    /// The case that the mail belongs to.
+    /// The case that the email belongs to.
     public var caseID: CaseID {
         get { CaseID(caseIDText) ?? .zero }
         set { caseIDText = newValue.description }
@@ -1961,11 +1960,11 @@ public struct Delivery: Hashable, Sendable, CallMessage {
 public struct Attachment: Hashable, Sendable, ProtoMessage {
     /// The file name given by the sender.
     public var fileName: String
-    /// A media type.
+    /// The media type that the sender gave, such as `image/png`. It is not verified.
     public var contentType: String
     /// Size in bytes.
     public var size: UInt64
-    /// SHA-256 of the bytes, 32 bytes.
+    /// The SHA-256 of the bytes.
     public var sha256: SHA256Digest
     /// True if a supervisor has removed the file. Its name is then "[redacted]", and its size 0. The item
     /// stays, so that the message's other attachments keep their positions.
@@ -2025,8 +2024,7 @@ public struct Attachment: Hashable, Sendable, ProtoMessage {
 public struct Author: Hashable, Sendable, CallMessage {
     /// The kind of author.
     public var type: AuthorType?
-    /// The user's name in the directory, or the customer's identity. Null for a third party and for
-    /// the system.
+    /// The user's user name, or the customer's identity. Null for a third party and for the system.
     public var id: String = ""
     /// The display name, if it is known. A sender of an email chooses their own.
     public var name: String = ""
@@ -2057,7 +2055,7 @@ public struct Author: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "type", 2: "id", 3: "name", 4: "email", 5: "by_link"] }
 }
 
-/// One item of a case's history.
+/// One item of a case's history: a message, a note or a change.
 public struct Entry: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var number: UInt64 = 0
@@ -2205,7 +2203,7 @@ public struct Entry: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.kind }
         _modify { Box.makeUnique(&box); yield &box.value.kind }
     }
-    /// The time of the entry, by the shard's clock.
+    /// The time of the entry.
     package var createdAtMs: Int64 {
         get { box.value.createdAtMs }
         _modify { Box.makeUnique(&box); yield &box.value.createdAtMs }
@@ -2220,7 +2218,7 @@ public struct Entry: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.role }
         _modify { Box.makeUnique(&box); yield &box.value.role }
     }
-    /// The casectl name of the action that changed the case's status. Empty if the status did not
+    /// The action that changed the case's status, such as `resolve`. Null if the status did not
     /// change.
     public var action: String {
         get { box.value.action }
@@ -2242,7 +2240,7 @@ public struct Entry: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.plainText }
         _modify { Box.makeUnique(&box); yield &box.value.plainText }
     }
-    /// The field, tag or link that changed, or empty.
+    /// The field, tag or link that changed, or null.
     public var field: String {
         get { box.value.field }
         _modify { Box.makeUnique(&box); yield &box.value.field }
@@ -2328,29 +2326,30 @@ public struct Entry: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.interaction }
         _modify { Box.makeUnique(&box); yield &box.value.interaction }
     }
-    /// The raw message can be fetched with GetRaw.
+    /// True if `Cases/GetOriginalEmail` has the message as it was received.
     public var hasOriginalEmail: Bool {
         get { box.value.hasOriginalEmail }
         _modify { Box.makeUnique(&box); yield &box.value.hasOriginalEmail }
     }
-    /// The individual lines of a chat. `text` holds the same chat as a transcript.
+    /// The messages of a chat that was handed in as a whole. `text` holds the same chat as a
+    /// transcript.
     public var chat: [ChatMessage] {
         get { box.value.chat }
         _modify { Box.makeUnique(&box); yield &box.value.chat }
     }
-    /// The text as HTML that is safe to embed. Empty for a plain-text message. Instead of `src`, each
+    /// The text as HTML that is safe to embed. Null for a plain-text message. Instead of `src`, each
     /// `img` element has `data-attachment` (a position in `attachments`, starting at 1) or `data-src`
     /// (a remote URL).
     public var html: String {
         get { box.value.html }
         _modify { Box.makeUnique(&box); yield &box.value.html }
     }
-    /// The time at which an email reached the mailbox, in milliseconds since 1970. 0 if unknown.
+    /// The time at which an email reached the mailbox. Null if unknown.
     package var arrivedAtMs: Int64 {
         get { box.value.arrivedAtMs }
         _modify { Box.makeUnique(&box); yield &box.value.arrivedAtMs }
     }
-    /// Set for a staff reply in a live chat. It changes without a new version of the case. Staff only.
+    /// The state of a reply in a live chat. It changes without a new version of the case. Staff only.
     public var replyState: ReplyState? {
         get { box.value.replyState }
         _modify { Box.makeUnique(&box); yield &box.value.replyState }
@@ -2381,8 +2380,8 @@ public struct Entry: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.handOver }
         _modify { Box.makeUnique(&box); yield &box.value.handOver }
     }
-    /// The number of the other case, if the entry links, merges or separates two cases. Returned only
-    /// by History, and 0 while that case's shard does not answer.
+    /// The number of the other case, if the entry links, merges or separates two cases. Only
+    /// `Cases/ListEntries` returns it, and not while that case is out of reach.
     public var otherNumber: CaseNumber {
         get { box.value.otherNumber }
         _modify { Box.makeUnique(&box); yield &box.value.otherNumber }
@@ -2412,15 +2411,15 @@ public struct Entry: Hashable, Sendable, CallMessage, CustomReflectable {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "version", 3: "kind", 4: "created_at", 420: "author", 6: "role", 7: "action", 8: "internal", 9: "text", 205: "plain_text", 10: "field", 11: "old_value", 12: "new_value", 421: "entry", 422: "attachment", 13: "attachments", 423: "channel", 424: "message_id", 425: "to", 426: "cc", 427: "bcc", 428: "sender_verified", 429: "is_reply", 430: "mentioned", 431: "not_mentioned", 14: "interaction", 15: "has_original_email", 26: "chat", 27: "html", 28: "arrived_at", 95: "reply_state", 105: "call", 145: "is_redacted", 190: "articles", 340: "is_unverified", 191: "hand_over", 330: "other_number", 440: "via", 441: "via_name"] }
 }
 
-/// A line of a chat.
+/// A message in the transcript of a chat.
 public struct ChatMessage: Hashable, Sendable, CallMessage {
-    /// The time of the line.
+    /// The time of the message.
     package var createdAtMs: Int64 = 0
-    /// The speaker's name in the chat.
+    /// The author's name in the chat.
     public var name: String = ""
-    /// The speaker's role: ROLE_REQUESTER, ROLE_AGENT, or ROLE_AI_AGENT if the speaker is a program.
+    /// The author's role: `requester`, `agent` or `ai_agent`.
     public var role: Role?
-    /// The text of the line.
+    /// The message.
     public var text: String = ""
 
     public init() {}
@@ -2442,27 +2441,26 @@ public struct ChatMessage: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "created_at", 2: "name", 3: "role", 4: "text"] }
 }
 
-/// The result of an accepted command.
+/// The result of a change to a case.
 public struct Receipt: Hashable, Sendable, CallMessage {
-    /// The case.
+    /// The case's ID.
     package var idText: String = ""
-    /// The case's version after the command.
+    /// The case's version after the change.
     public var version: UInt64 = 0
-    /// The case's status after the command. The Swift client reads a status that is newer than itself
-    /// as open.
+    /// The case's status after the change.
     public var statusIfKnown: CaseStatus?
-    /// The case's assignee after the command. Empty if there is none.
+    /// The case's assignee after the change. Null if there is none.
     public var assignee: String = ""
-    /// The time of the command, by the shard's clock.
+    /// The time of the change.
     package var createdAtMs: Int64 = 0
     /// The key under which this result is stored. The caller provided it, or the server generated it.
     public var idempotencyKey: String = ""
     /// The people whom a note names with @, but who may not read the case. They were not notified.
     public var notMentioned: [String] = []
-    /// After `mark_spam` or `restore`: the address, domain or number that now blocks the case's customer.
-    /// Empty if they are not blocked.
+    /// After `mark_spam` or `restore`: the address, domain or number that now blocks the case's
+    /// customer. Null if they are not blocked.
     public var blockedSender: String = ""
-    /// After `restore`: the address or number that was unblocked, or empty.
+    /// After `restore`: the address or number that was unblocked, or null.
     public var unblockedSender: String = ""
     /// True if the case was already as the action asked for. It then has no new version, entry or event.
     public var unchanged: Bool = false
@@ -2501,14 +2499,13 @@ public struct Receipt: Hashable, Sendable, CallMessage {
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "status", 4: "assignee", 5: "created_at", 6: "idempotency_key", 240: "not_mentioned", 7: "blocked_sender", 8: "unblocked_sender", 460: "unchanged", 330: "number"] }
 
-    /// The case.
+    /// The case's ID.
     public var id: CaseID {
         get { CaseID(idText) ?? .zero }
         set { idText = newValue.description }
     }
 
-    /// The case's status after the command. The Swift client reads a status that is newer than itself
-    /// as open.
+    /// The case's status after the change.
     public var status: CaseStatus {
         get { statusIfKnown ?? (.open) }
         set { statusIfKnown = newValue }

@@ -58,10 +58,11 @@ public enum ProblemKind: UInt8, ProtoEnumeration {
 
 /// A fault that lasts until a person or another system repairs it. It then disappears by itself.
 public struct Problem: Hashable, Sendable, ProtoMessage {
+    /// The part of the system that has the problem.
     public var kind: ProblemKind?
-    /// The thing that has the problem; see ProblemKind.
+    /// The thing that has the problem. The description of each `kind` says what it is.
     public var subject: String
-    /// The node that has the problem, or 0 if it concerns the whole cluster.
+    /// The node that has the problem, or null if it concerns the whole cluster.
     public var node: UInt64
     /// The cause, in the words of the server that failed if there are any. At most 400 bytes.
     public var reason: String

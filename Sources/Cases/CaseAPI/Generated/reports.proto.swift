@@ -33,7 +33,7 @@ public enum Dimension: UInt8, ProtoEnumeration {
     case queue = 1
     /// The queue's team.
     case team = 2
-    /// The agent who replied or owned the case.
+    /// The agent who replied or was the assignee.
     case agent = 3
     /// The channel of the case's first contact.
     case channel = 4
@@ -51,13 +51,13 @@ public enum Dimension: UInt8, ProtoEnumeration {
     }
 }
 
-/// One of a report's counts. The comments name its field of `Figures`.
+/// One of a report's counts. Each names its field of `Metrics`.
 public enum ReportCount: UInt8, ProtoEnumeration {
     public typealias RawValue = UInt8
 
     /// `created`.
     case created = 1
-    /// `resolved`, and the cases behind `solution`.
+    /// `resolved`, and the cases behind `resolution_time`.
     case resolved = 2
     /// `closed`.
     case closed = 3
@@ -67,21 +67,21 @@ public enum ReportCount: UInt8, ProtoEnumeration {
     case resolvedByAI = 5
     /// `first_contact_resolutions`.
     case firstContact = 6
-    /// The cases behind `first_answer`.
+    /// The cases behind `first_response_time`.
     case firstResponses = 7
-    /// `thanks`.
+    /// `no_reply_needed`.
     case noReplyNeeded = 8
-    /// `promised`. A case has a line for each of its targets.
+    /// `sla_targets`. A case has a line for each of its targets.
     case slaTargets = 9
-    /// `in_time`.
+    /// `sla_met`.
     case slaMet = 10
-    /// `promised` less `in_time`.
+    /// `sla_targets` less `sla_met`.
     case slaMissed = 11
-    /// `surveys`.
+    /// `rating_count`.
     case ratings = 12
     /// `satisfied`.
     case satisfied = 13
-    /// `surveys` less `satisfied`.
+    /// `rating_count` less `satisfied`.
     case dissatisfied = 14
     /// `replies`. A case has a line for each reply.
     case replies = 15
@@ -89,13 +89,13 @@ public enum ReportCount: UInt8, ProtoEnumeration {
     case missedCalls = 16
     /// `reviews`.
     case reviews = 17
-    /// `waiting`.
+    /// `unassigned`.
     case unassigned = 18
     /// `open`.
     case open = 19
     /// `pending`.
     case pending = 20
-    /// `waiting`, `open` and `pending` together.
+    /// `unassigned`, `open` and `pending` together.
     case backlog = 21
 
     public var label: String {
@@ -145,31 +145,31 @@ public enum ReportTarget: UInt8, ProtoEnumeration {
     }
 }
 
-/// A request for a report. Days are those of the cluster's time zone, written as 2026-12-19.
+/// A request for a report. Days are those of the company's time zone, written as 2026-12-19.
 public struct ReportRequest: Hashable, Sendable, CallMessage {
-    /// The period's first day. Empty selects the period of `days` days that ends with `last_day`.
+    /// The period's first day. Leave it out for the period of `days` days that ends with `last_day`.
     public var firstDay: String = ""
-    /// The period's last day. Empty selects today.
+    /// The period's last day. Leave it out for today.
     public var lastDay: String = ""
-    /// The period's length if `first_day` is empty. 0 selects 7. A period has at most 3,660 days.
+    /// The period's length if `first_day` is empty. The default is 7. A period has at most 3,660 days.
     public var days: UInt32 = 0
     /// The length of each point of the series. If unset: hours for up to 2 days, days for up to 62,
     /// weeks for up to 182, and else months. A series by hour covers at most 31 days.
     public var interval: ReportInterval?
     /// The dimension of the breakdown. If unset, the report has none.
     public var groupBy: Dimension?
-    /// Counts only this queue, unless empty. All filters apply together, and to the whole report.
+    /// Counts only this queue. All filters apply together, and to the whole report.
     public var queue: String = ""
-    /// Counts only this team, unless empty.
+    /// Counts only this team.
     public var team: String = ""
-    /// Counts only this agent, unless empty.
+    /// Counts only this agent.
     public var agent: String = ""
     /// Counts only this channel, if set.
     public var channel: CaseChannel?
-    /// Counts only cases with this tag, unless empty. It can't be combined with a breakdown by tag.
+    /// Counts only cases with this tag. It can't be combined with a breakdown by tag.
     public var tag: String = ""
-    /// In place of `by`: breaks each point of the series down by all of these dimensions. The series
-    /// may then have at most 750 points.
+    /// In place of `group_by`: breaks each point of the series down by all of these dimensions. The
+    /// series may then have at most 750 points.
     public var seriesBy: [Dimension] = []
 
     public init() {}
@@ -211,21 +211,21 @@ public struct CaseReport: Hashable, Sendable, CallMessage {
     public var firstDay: String = ""
     /// The period's last day.
     public var lastDay: String = ""
-    /// The name of the cluster's time zone.
+    /// The name of the company's time zone.
     public var timeZone: String = ""
     /// The length of each point of `series`.
     public var interval: ReportInterval?
-    /// The whole period. Its `waiting`, `open` and `pending` are the backlog at the period's end.
+    /// The whole period. Its `unassigned`, `open` and `pending` are the backlog at the period's end.
     public var total: Metrics = .init()
     /// One point for each interval, also for an empty one, oldest first. The period may cut the first
     /// and the last one short. The backlog of each point gives the backlog trend.
     public var series: [Metrics] = []
-    /// The whole period for each value of the request's `by` that has any data, sorted by name.
+    /// The whole period for each value of the request's `group_by` that has any data, sorted by name.
     /// With `series_by`: a row for each point and combination, oldest first. At most 10,000 rows.
     public var groups: [Metrics] = []
     /// The cases created in each hour of the week: 168 numbers, beginning with Monday 00:00.
     public var busiestHours: [UInt64] = []
-    /// The present backlog, whatever the period: only `waiting`, `open` and `pending` are set.
+    /// The present backlog, whatever the period: only `unassigned`, `open` and `pending` are set.
     public var now: Metrics = .init()
 
     public init() {}
@@ -257,8 +257,7 @@ public struct CaseReport: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "first_day", 2: "last_day", 3: "time_zone", 4: "interval", 5: "total", 6: "series", 7: "groups", 8: "busiest_hours", 9: "now"] }
 }
 
-/// The statistics of one interval or group. Cases are counted, not events: the guide's page
-/// on reports has the definitions.
+/// The statistics of one interval or group. Cases are counted, not events.
 public struct Metrics: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var day: String = ""
@@ -378,7 +377,7 @@ public struct Metrics: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.team }
         _modify { Box.makeUnique(&box); yield &box.value.team }
     }
-    /// Set if the statistics are grouped by agent. Empty for activity that involved no staff member.
+    /// Set if the statistics are grouped by agent. Null for activity that involved no staff member.
     public var agent: String {
         get { box.value.agent }
         _modify { Box.makeUnique(&box); yield &box.value.agent }
@@ -420,7 +419,7 @@ public struct Metrics: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.ratingCount }
         _modify { Box.makeUnique(&box); yield &box.value.ratingCount }
     }
-    /// The sum of the survey ratings, each from 1 to 5.
+    /// The sum of the customers' ratings, each from 1 to 5.
     public var ratingSum: UInt64 {
         get { box.value.ratingSum }
         _modify { Box.makeUnique(&box); yield &box.value.ratingSum }
@@ -435,8 +434,8 @@ public struct Metrics: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.resolutionTime }
         _modify { Box.makeUnique(&box); yield &box.value.resolutionTime }
     }
-    /// The number of service-level targets that were met or missed. A case has up to three: the first
-    /// response, all later ones, and the resolution.
+    /// The number of SLA targets that were met or missed. A case has up to three: the first response,
+    /// all later ones, and the resolution.
     public var slaTargets: UInt64 {
         get { box.value.slaTargets }
         _modify { Box.makeUnique(&box); yield &box.value.slaTargets }
@@ -468,7 +467,7 @@ public struct Metrics: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.noReplyNeeded }
     }
     /// The number of cases that ended with an AI agent's answer, which the customer accepted. They
-    /// count in `closed`, but not in `resolved`, `first_contact_resolutions` or `solution`.
+    /// count in `closed`, but not in `resolved`, `first_contact_resolutions` or `resolution_time`.
     public var resolvedByAI: UInt64 {
         get { box.value.resolvedByAI }
         _modify { Box.makeUnique(&box); yield &box.value.resolvedByAI }
@@ -478,12 +477,12 @@ public struct Metrics: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.tag }
         _modify { Box.makeUnique(&box); yield &box.value.tag }
     }
-    /// In a series by hour, the hour of the day on the cluster's clock, from 0 to 23.
+    /// In a series by hour, the hour of the day on the company's clock, from 0 to 23.
     public var hour: UInt32 {
         get { box.value.hour }
         _modify { Box.makeUnique(&box); yield &box.value.hour }
     }
-    /// The number of surveys with a rating of 4 or 5. CSAT is their share of `surveys`.
+    /// The number of ratings of 4 or 5. CSAT is their share of `rating_count`.
     public var satisfied: UInt64 {
         get { box.value.satisfied }
         _modify { Box.makeUnique(&box); yield &box.value.satisfied }
@@ -509,12 +508,12 @@ public struct Metrics: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.reviewRatingSum }
         _modify { Box.makeUnique(&box); yield &box.value.reviewRatingSum }
     }
-    /// The times of `first_answer`, within the business hours of the case's queue.
+    /// The times of `first_response_time`, within the business hours of the case's queue.
     public var firstResponseBusinessTime: Durations {
         get { box.value.firstResponseBusinessTime }
         _modify { Box.makeUnique(&box); yield &box.value.firstResponseBusinessTime }
     }
-    /// The times of `solution`, within the business hours of the case's queue.
+    /// The times of `resolution_time`, within the business hours of the case's queue.
     public var resolutionBusinessTime: Durations {
         get { box.value.resolutionBusinessTime }
         _modify { Box.makeUnique(&box); yield &box.value.resolutionBusinessTime }
@@ -604,12 +603,12 @@ public struct ReportCasesRequest: Hashable, Sendable, CallMessage, CustomReflect
     var box: Box<Fields>
 
     /// The period and the filters. For a row of a breakdown, add its filter; for a point of a series,
-    /// name its days. `interval`, `by` and `series_by` are ignored.
+    /// name its days. `interval`, `group_by` and `series_by` are ignored.
     public var report: ReportRequest {
         get { box.value.report }
         _modify { Box.makeUnique(&box); yield &box.value.report }
     }
-    /// The count. Required.
+    /// The count.
     public var count: ReportCount? {
         get { box.value.count }
         _modify { Box.makeUnique(&box); yield &box.value.count }
@@ -619,28 +618,28 @@ public struct ReportCasesRequest: Hashable, Sendable, CallMessage, CustomReflect
         get { box.value.withoutAgent }
         _modify { Box.makeUnique(&box); yield &box.value.withoutAgent }
     }
-    /// Selects only this day of each week, from 1 for Monday to 7. 0 selects all days.
+    /// Selects only this day of each week, from 1 for Monday to 7. Leave it out for all days.
     public var weekday: UInt32 {
         get { box.value.weekday }
         _modify { Box.makeUnique(&box); yield &box.value.weekday }
     }
-    /// Selects only this hour of each day on the cluster's clock, from 0 to 23.
+    /// Selects only this hour of each day on the company's clock, from 0 to 23.
     public var hour: UInt32? {
         get { box.value.hour }
         _modify { Box.makeUnique(&box); yield &box.value.hour }
     }
-    /// Selects only the first or the second of an `hour` that is repeated when the clocks go back. 0
-    /// selects both.
+    /// Selects only the first or the second of an `hour` that is repeated when the clocks go back.
+    /// Leave it out for both.
     public var occurrence: UInt32 {
         get { box.value.occurrence }
         _modify { Box.makeUnique(&box); yield &box.value.occurrence }
     }
-    /// The most lines on the page, up to 500. 0 selects 50.
+    /// The most lines on the page, up to 500. The default is 50.
     public var pageSize: UInt32 {
         get { box.value.pageSize }
         _modify { Box.makeUnique(&box); yield &box.value.pageSize }
     }
-    /// The token from the previous page.
+    /// The `next_page_token` of the previous page.
     public var pageToken: String {
         get { box.value.pageToken }
         _modify { Box.makeUnique(&box); yield &box.value.pageToken }
@@ -665,7 +664,7 @@ public struct ReportCasesResponse: Hashable, Sendable, CallMessage {
     /// The lines, latest first. A backlog is that at the end of the selected time, newest case first.
     /// Even a page with fewer lines than were asked for may have a next one.
     public var cases: [CountedCase] = []
-    /// The token for the next page. Empty at the end.
+    /// The `page_token` of the next page. Null on the last page.
     public var nextPageToken: String = ""
     /// The count as a report had it when the first page was read. All pages together have as many
     /// lines, unless the count changes meanwhile.
@@ -758,12 +757,12 @@ public struct CountedCase: Hashable, Sendable, CallMessage, CustomReflectable {
 
     var box: Box<Fields>
 
-    /// The case. Empty if it is erased, or if the caller may not read it.
+    /// The case. Null if it is erased, or if the caller may not read it.
     package var idText: String {
         get { box.value.idText }
         _modify { Box.makeUnique(&box); yield &box.value.idText }
     }
-    /// Its number, or 0.
+    /// Its number, or null.
     public var number: CaseNumber {
         get { box.value.number }
         _modify { Box.makeUnique(&box); yield &box.value.number }
@@ -793,7 +792,7 @@ public struct CountedCase: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.countedAtMs }
         _modify { Box.makeUnique(&box); yield &box.value.countedAtMs }
     }
-    /// The same time on the cluster's clock, such as 2026-12-19 14:05.
+    /// The same time on the company's clock, such as 2026-12-19 14:05.
     public var localTime: String {
         get { box.value.localTime }
         _modify { Box.makeUnique(&box); yield &box.value.localTime }
@@ -828,12 +827,12 @@ public struct CountedCase: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.isMet }
         _modify { Box.makeUnique(&box); yield &box.value.isMet }
     }
-    /// In a list of ratings or reviews: the rating, from 1 to 5. Else 0.
+    /// In a list of ratings or reviews: the rating, from 1 to 5. Else null.
     public var rating: UInt32 {
         get { box.value.rating }
         _modify { Box.makeUnique(&box); yield &box.value.rating }
     }
-    /// The first 4,096 bytes of the customer's comment or the review's remarks, on one line.
+    /// The first 4,096 bytes of the comment of the rating or review, on one line.
     public var comment: String {
         get { box.value.comment }
         _modify { Box.makeUnique(&box); yield &box.value.comment }
@@ -862,7 +861,7 @@ public struct CountedCase: Hashable, Sendable, CallMessage, CustomReflectable {
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "number", 3: "title", 4: "status", 5: "customer", 6: "is_erased", 7: "counted_at", 8: "local_time", 9: "queue", 10: "team", 11: "agent", 12: "channel", 13: "target", 14: "is_met", 15: "rating", 16: "comment", 17: "duration_ms", 18: "business_ms"] }
 
-    /// The case. Empty if it is erased, or if the caller may not read it.
+    /// The case. Null if it is erased, or if the caller may not read it.
     public var id: CaseID? {
         get { CaseID(idText) }
         set { idText = newValue?.description ?? "" }

@@ -12,7 +12,7 @@ public struct SearchRequest: Hashable, Sendable, CallMessage {
     /// `after:`, `before:` and `on:` (the day of creation, as 2026-03-31), and `KEY:` for a custom
     /// field. A value with spaces needs quotes.
     public var query: String = ""
-    /// The page size, from 1 to 100. 0 selects the default of 20.
+    /// The page size, from 1 to 100. The default is 20.
     public var pageSize: UInt32 = 0
     /// The token from the previous page of the same query.
     public var pageToken: String = ""
@@ -39,9 +39,9 @@ public struct SearchResponse: Hashable, Sendable, CallMessage {
     /// The matching cases, newest first. A page may be short or empty before the end. If the whole
     /// query is a case's number, that case comes first, in addition to the first page's hits.
     public var hits: [SearchHit] = []
-    /// The token for the next page. Empty at the end.
+    /// The `page_token` of the next page. Null on the last page.
     public var nextPageToken: String = ""
-    /// The search has covered the cases created at or after this time. Unset on the last page.
+    /// The search has covered the cases created at or after this time. Null on the last page.
     package var searchedSinceMs: Int64 = 0
     /// True if a search index is being rebuilt or has fallen behind, so that cases may be missing.
     public var incomplete: Bool = false
@@ -55,7 +55,7 @@ public struct SearchResponse: Hashable, Sendable, CallMessage {
     /// Up to five customers whose profile matches the words, without their notes. Only for agents and
     /// supervisors, and only on the first page.
     public var customers: [Customer] = []
-    /// The query's words outside quotes and filters. Empty if they have more than 256 bytes.
+    /// The query's words outside quotes and filters. Null if they have more than 256 bytes.
     public var words: String = ""
     /// Valid filters with the keys of `unknown_filters`, such as `status:open`. At most 32.
     public var suggestedFilters: [String] = []
@@ -125,9 +125,9 @@ public struct SearchHit: Hashable, Sendable, CallMessage {
 
 /// An excerpt from a case, on one line.
 public struct Passage: Hashable, Sendable, CallMessage {
-    /// The number of the history entry. 0 for the case's details: customer, tags and custom fields.
+    /// The number of the entry. Null for the case's details: customer, tags and custom fields.
     public var entry: UInt64 = 0
-    /// The display name of the entry's author. Empty if the excerpt begins with it.
+    /// The display name of the entry's author. Null if the excerpt begins with it.
     public var author: String = ""
     /// True if the customer can't read the entry.
     public var `internal`: Bool = false

@@ -139,7 +139,7 @@ public struct Trigger: Hashable, Sendable, ProtoMessage, CustomReflectable {
 
     var box: Box<Fields>
 
-    /// A unique name, at most 256 bytes. Required.
+    /// A unique name. Only `Triggers/Test` does without one.
     public var name: String {
         get { box.value.name }
         _modify { Box.makeUnique(&box); yield &box.value.name }
@@ -184,7 +184,7 @@ public struct Trigger: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.header }
         _modify { Box.makeUnique(&box); yield &box.value.header }
     }
-    /// Whole words that the value of `header` must contain, such as `YES`. Empty accepts any value.
+    /// Whole words that the value of `header` must contain, such as `YES`. Null accepts any value.
     public var headerValue: String {
         get { box.value.headerValue }
         _modify { Box.makeUnique(&box); yield &box.value.headerValue }
@@ -299,10 +299,9 @@ public struct ListTriggersResponse: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "triggers", 2: "next_page_token", 3: "directory_version"] }
 }
 
-/// Adds, replaces or moves a trigger. A refusal names the field, such as `trigger.words`, or
-/// `trigger.conditions` or `trigger.actions` if there is none.
+/// Adds, replaces or moves a trigger.
 public struct PutTriggerRequest: Hashable, Sendable, CallMessage {
-    /// Makes retries safe. See CreateRequest.idempotency_key.
+    /// Makes retries safe: the same request with the same key takes effect once.
     public var idempotencyKey: String = ""
     /// The complete trigger.
     public var trigger: Trigger = .init()
@@ -337,7 +336,7 @@ public struct PutTriggerRequest: Hashable, Sendable, CallMessage {
 
 /// A request to try a trigger on the latest cases.
 public struct TestTriggerRequest: Hashable, Sendable, CallMessage {
-    /// The trigger. Only its conditions count, and it need not be saved. Required.
+    /// The trigger. Only its conditions count, and it need not be saved.
     public var trigger: Trigger = .init()
 
     public init() {}

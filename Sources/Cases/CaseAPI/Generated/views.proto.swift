@@ -4,12 +4,12 @@ import Primitives
 
 /// A named filter of the case list. It lists only cases that its reader may see.
 public struct SavedView: Hashable, Sendable, ProtoMessage {
-    /// At most 256 bytes. Unique among the shared views, or among one person's own. Required.
+    /// At most 256 bytes. Unique among the shared views, or among one person's own.
     public var name: String
     /// True if all staff have the view; only supervisors change it. Otherwise it is the caller's own,
     /// and no other person can read it.
     public var shared: Bool
-    /// The statuses to match, except deleted. Empty selects those before resolved.
+    /// The statuses to match, except deleted. Leave it out for those before resolved.
     public var statuses: [CaseStatus]
     /// Matches only cases with this priority.
     public var priority: Priority?
@@ -95,7 +95,7 @@ public struct SavedView: Hashable, Sendable, ProtoMessage {
 
 /// Adds or replaces a view.
 public struct PutViewRequest: Hashable, Sendable, CallMessage {
-    /// Makes retries safe. See CreateRequest.idempotency_key.
+    /// Makes retries safe: the same request with the same key takes effect once.
     public var idempotencyKey: String = ""
     /// The complete view.
     public var view: SavedView = .init()
@@ -125,9 +125,9 @@ public struct PutViewRequest: Hashable, Sendable, CallMessage {
 
 /// Removes a view.
 public struct RemoveViewRequest: Hashable, Sendable, CallMessage {
-    /// Makes retries safe. See CreateRequest.idempotency_key.
+    /// Makes retries safe: the same request with the same key takes effect once.
     public var idempotencyKey: String = ""
-    /// The view's name. Required.
+    /// The view's name.
     public var name: String = ""
     /// True for a shared view, false for one of the caller's own.
     public var shared: Bool = false
@@ -175,7 +175,7 @@ public struct ListViewsResponse: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "views", 2: "next_page_token", 3: "directory_version"] }
 }
 
-/// A view in the sidebar of the agents' web UI.
+/// A view in the sidebar of the desk.
 public struct CountedView: Hashable, Sendable, CallMessage {
     /// The view.
     public var view: SavedView = .init()

@@ -4,9 +4,9 @@ import Primitives
 
 /// Names a widget.
 public struct DescribeWidgetRequest: Hashable, Sendable, CallMessage {
-    /// The widget's name. Required.
+    /// The widget's name.
     public var widget: String = ""
-    /// A JWT to verify, as in `StartRequest`. May be empty.
+    /// A JWT to verify, as in `StartRequest`.
     public var identity: String = ""
 
     public init() {}
@@ -24,7 +24,7 @@ public struct DescribeWidgetRequest: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "widget", 2: "identity"] }
 }
 
-/// The facts about a widget that anybody may know.
+/// The details of a widget that anybody may know.
 public struct WidgetInfo: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var name: String = ""
@@ -89,7 +89,7 @@ public struct WidgetInfo: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.name }
         _modify { Box.makeUnique(&box); yield &box.value.name }
     }
-    /// The name by which customers know the company. May be empty.
+    /// The name by which customers know the company.
     public var company: String {
         get { box.value.company }
         _modify { Box.makeUnique(&box); yield &box.value.company }
@@ -99,12 +99,12 @@ public struct WidgetInfo: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.brand }
         _modify { Box.makeUnique(&box); yield &box.value.brand }
     }
-    /// The text above the conversation. Empty selects a default in the visitor's language.
+    /// The text above the conversation. Null for a default in the visitor's language.
     public var greeting: String {
         get { box.value.greeting }
         _modify { Box.makeUnique(&box); yield &box.value.greeting }
     }
-    /// The privacy policy, an `http` or `https` URL. May be empty.
+    /// The privacy policy, an `http` or `https` URL.
     public var privacyLink: String {
         get { box.value.privacyLink }
         _modify { Box.makeUnique(&box); yield &box.value.privacyLink }
@@ -121,17 +121,17 @@ public struct WidgetInfo: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.repliesNow }
         _modify { Box.makeUnique(&box); yield &box.value.repliesNow }
     }
-    /// The next opening time while the queue is closed, otherwise 0.
+    /// The next opening time while the queue is closed, otherwise null.
     package var opensAtMs: Int64 {
         get { box.value.opensAtMs }
         _modify { Box.makeUnique(&box); yield &box.value.opensAtMs }
     }
-    /// The queue's email address, to show with a refusal. Empty if it has none.
+    /// The queue's email address, to show with a refusal. Null if it has none.
     public var email: String {
         get { box.value.email }
         _modify { Box.makeUnique(&box); yield &box.value.email }
     }
-    /// The size limit of one line of a chat, in bytes of UTF-8.
+    /// The size limit of one message of a chat, in bytes of UTF-8.
     public var messageBytesMax: UInt32 {
         get { box.value.messageBytesMax }
         _modify { Box.makeUnique(&box); yield &box.value.messageBytesMax }
@@ -176,7 +176,7 @@ public struct WidgetInfo: Hashable, Sendable, CallMessage, CustomReflectable {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "company", 232: "brand", 4: "greeting", 5: "privacy_link", 6: "sites", 7: "replies_now", 8: "opens_at", 9: "email", 10: "message_bytes_max", 11: "sends_email", 12: "language", 13: "signed_as", 175: "ai_agent", 195: "has_articles"] }
 }
 
-/// No options.
+/// Has no fields.
 public struct WidgetButtonsRequest: Hashable, Sendable, CallMessage {
     public init() {}
 
@@ -278,24 +278,24 @@ public struct StartRequest: Hashable, Sendable, CallMessage, CustomReflectable {
 
     var box: Box<Fields>
 
-    /// The widget's name. Required.
+    /// The widget's name.
     public var widget: String {
         get { box.value.widget }
         _modify { Box.makeUnique(&box); yield &box.value.widget }
     }
     /// A secret of 128 random bits or more, as 32 to 128 ASCII characters. It opens the chat as its
-    /// token does, and only its digest is stored. Required.
+    /// token does, and only its digest is stored.
     public var idempotencyKey: String {
         get { box.value.idempotencyKey }
         _modify { Box.makeUnique(&box); yield &box.value.idempotencyKey }
     }
-    /// The message, at most `WidgetInfo.line_bytes_max` bytes, or 256 KiB from a form. Required
-    /// unless there are files.
+    /// The message, at most `WidgetInfo.message_bytes_max` bytes, or 256 KiB from a form. Required unless
+    /// there are attachments.
     public var text: String {
         get { box.value.text }
         _modify { Box.makeUnique(&box); yield &box.value.text }
     }
-    /// The name that the visitor typed, at most 320 bytes. May be empty.
+    /// The name that the visitor typed, at most 320 bytes.
     public var name: String {
         get { box.value.name }
         _modify { Box.makeUnique(&box); yield &box.value.name }
@@ -307,7 +307,7 @@ public struct StartRequest: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.email }
     }
     /// A JWT from the site for a signed-in user: HS256 with the widget's signing key, and the claims
-    /// `sub`, `email`, `name` and `exp`. It replaces `name` and `address`, and the case is that
+    /// `sub`, `email`, `name` and `exp`. It replaces `name` and `email`, and the case is that
     /// customer's. A JWT that does not verify is refused as `invalid`, field `identity`.
     public var identity: String {
         get { box.value.identity }
@@ -330,7 +330,6 @@ public struct StartRequest: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.attachments }
     }
     /// The language in which the visitor reads the page, such as "sv". Emails to the visitor use it.
-    /// May be empty.
     public var language: String {
         get { box.value.language }
         _modify { Box.makeUnique(&box); yield &box.value.language }
@@ -363,11 +362,11 @@ public struct StartRequest: Hashable, Sendable, CallMessage, CustomReflectable {
 
 /// Names the person whose chat is wanted.
 public struct ResumeChatRequest: Hashable, Sendable, CallMessage {
-    /// The widget's name. Required.
+    /// The widget's name.
     public var widget: String = ""
     /// A JWT, as in `StartRequest`. Empty for a guest.
     public var identity: String = ""
-    /// The ID of the case in which the caller has chatted as a guest. May be empty.
+    /// The ID of the case in which the caller has chatted as a guest.
     public var guestCase: String = ""
     /// The key with which that chat began.
     public var guestKey: String = ""
@@ -391,7 +390,7 @@ public struct ResumeChatRequest: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "widget", 2: "identity", 3: "guest_case", 4: "guest_key"] }
 }
 
-/// No options.
+/// Has no fields.
 public struct EndChatRequest: Hashable, Sendable, CallMessage {
     public init() {}
 
@@ -431,11 +430,11 @@ public struct UploadPermit: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "token"] }
 }
 
-/// A later line of a chat.
+/// A later message of a chat.
 public struct SendMessageRequest: Hashable, Sendable, CallMessage {
-    /// Makes retries safe. See CreateRequest.idempotency_key.
+    /// Makes retries safe: the same request with the same key takes effect once.
     public var idempotencyKey: String = ""
-    /// The line, at most `WidgetInfo.line_bytes_max` bytes. Required unless there are files.
+    /// The message, at most `WidgetInfo.message_bytes_max` bytes. Required unless there are attachments.
     public var text: String = ""
     /// The tokens that Cases.UploadAttachment returned for the chat's case.
     public var attachments: [String] = []
@@ -457,26 +456,26 @@ public struct SendMessageRequest: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "text", 3: "attachments"] }
 }
 
-/// The place of a visitor's message.
+/// The result of a visitor's message.
 public struct VisitorReceipt: Hashable, Sendable, CallMessage {
     /// The case that has the message.
     package var idText: String = ""
     /// The case's version that the message made. Its entry has the same.
     public var version: UInt64 = 0
-    /// The visitor's token for that case. Empty for a form, and from `Send` unless the line went to a
-    /// follow-up.
+    /// The visitor's token for that case. Null for a form, and from `Send` unless the message went to
+    /// a follow-up.
     ///
-    /// It serves for `Send`, `End`, Directory.Me, and Cases.Get, History, Watch, Upload, GetAttachment, MarkSeen,
-    /// Typing and Execute. It ends when somebody else from outside writes on the case, such as by
-    /// email; when the case changes its customer, or its guest signs in; with `End`; when the widget is
+    /// It serves for `Send` and `End`, and for the calls of `Cases` that read this case, upload to it
+    /// and act on it. It ends when somebody else from outside writes on the case, such as by email;
+    /// when the case changes its customer, or its guest signs in; with `End`; when the widget is
     /// removed; and after 90 days. Calls then fail with `not-found` or `unauthenticated`.
     public var token: String = ""
     /// True if the case came above the widget's hourly limit, and waits in the trash for review. Don't
     /// promise a reply. Until then, `Send` and reads are refused with `visitor-limit`, `widget-cases`.
     public var suspended: Bool = false
-    /// The case's number. 0 from `Send`.
+    /// The case's number. Null from `Send`.
     public var number: CaseNumber = 0
-    /// From `Resume`, the `sub` of the request's JWT. From `Begin`, that of the chat's customer. Empty
+    /// From `Resume`, the `sub` of the request's JWT. From `Start`, that of the chat's customer. Null
     /// for a guest.
     public var signedAs: String = ""
 

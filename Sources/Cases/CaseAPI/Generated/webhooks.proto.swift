@@ -24,9 +24,9 @@ public enum WebhookFormat: UInt8, ProtoEnumeration {
 
 /// A URL that gets a POST for each change of a case or of a customer's profile.
 public struct Webhook: Hashable, Sendable, CallMessage {
-    /// A unique name, at most 256 bytes. Required.
+    /// A unique name, at most 256 bytes.
     public var name: String = ""
-    /// The receiver, with `https://` or `http://`; at most 2,048 bytes. Required.
+    /// The receiver, with `https://` or `http://`; at most 2,048 bytes.
     public var url: String = ""
     /// An integration or a member of staff. Only the cases and customers that this user may see are
     /// sent, and none of the user's own changes. Null for everything.
@@ -41,11 +41,11 @@ public struct Webhook: Hashable, Sendable, CallMessage {
     public var format: WebhookFormat?
     /// While true, nothing is sent, and events wait.
     public var paused: Bool = false
-    /// The reason why deliveries fail. Empty if they don't. Read only.
+    /// The reason why deliveries fail. Null if they don't.
     public var error: String = ""
-    /// The time at which the secret was last replaced, or 0. Read only.
+    /// The time at which the secret was last replaced, or null.
     package var secretRenewedAtMs: Int64 = 0
-    /// The ID of the event that was last skipped. Read only.
+    /// The ID of the event that was last skipped.
     public var lastSkipped: String = ""
     /// The name of a header that every request gets, such as `Authorization`. Null for none.
     public var headerName: String = ""
@@ -511,15 +511,15 @@ public struct WebhookDelivery: Hashable, Sendable, ProtoMessage {
     public var createdAt: Int64
     /// The number of this attempt, from 1.
     public var attempt: UInt32
-    /// The receiver's HTTP status, or 0 if it gave none.
+    /// The receiver's HTTP status, or null if it gave none.
     public var status: UInt32
-    /// The reason why the attempt failed. Empty if the event was delivered.
+    /// The reason why the attempt failed. Null if the event was delivered.
     public var error: String
     /// The profile's ID, for a customer's event.
     public var customerID: String
     /// The number of attempts so far that got a 4xx status other than 408 and 429.
     public var refusals: UInt32
-    /// The case's number. 0 for a test.
+    /// The case's number. Null for a test.
     public var caseNumber: CaseNumber
 
     public init(
@@ -645,7 +645,7 @@ public struct PutWebhookRequest: Hashable, Sendable, CallMessage, CustomReflecta
 
     var box: Box<Fields>
 
-    /// Makes retries safe. See CreateRequest.idempotency_key.
+    /// Makes retries safe: the same request with the same key takes effect once.
     public var idempotencyKey: String {
         get { box.value.idempotencyKey }
         _modify { Box.makeUnique(&box); yield &box.value.idempotencyKey }
@@ -689,7 +689,7 @@ public struct PutWebhookRequest: Hashable, Sendable, CallMessage, CustomReflecta
 
 /// Names a webhook.
 public struct WebhookRequest: Hashable, Sendable, CallMessage {
-    /// The webhook's name. Required.
+    /// The webhook's name.
     public var name: String = ""
 
     public init() {}
@@ -707,7 +707,7 @@ public struct WebhookRequest: Hashable, Sendable, CallMessage {
 
 /// Asks for a webhook's secret.
 public struct WebhookSecretRequest: Hashable, Sendable, CallMessage {
-    /// The webhook's name. Required.
+    /// The webhook's name.
     public var name: String = ""
     /// If true, a new secret replaces the old one. For one more day, requests have a signature by each.
     public var renew: Bool = false
@@ -747,7 +747,7 @@ public struct WebhookSecretResponse: Hashable, Sendable, CallMessage {
 
 /// The outcome of a test.
 public struct TestWebhookResponse: Hashable, Sendable, CallMessage {
-    /// The attempt, whose `problem` is empty if the test arrived.
+    /// The attempt, whose `error` is empty if the test arrived.
     public var delivery: WebhookDelivery = .init()
 
     public init() {}
@@ -835,11 +835,11 @@ public struct ResendEventResponse: Hashable, Sendable, CallMessage {
 
 /// Names an event that fails or is set aside.
 public struct SkipEventRequest: Hashable, Sendable, CallMessage {
-    /// Makes retries safe. See CreateRequest.idempotency_key.
+    /// Makes retries safe: the same request with the same key takes effect once.
     public var idempotencyKey: String = ""
-    /// The webhook's name. Required.
+    /// The webhook's name.
     public var name: String = ""
-    /// An ID from `WebhookDeliveries.failing` or `set_aside`. Required.
+    /// An ID from `WebhookDeliveries.failing` or `set_aside`.
     public var eventID: String = ""
 
     public init() {}

@@ -113,7 +113,7 @@ extension CaseOperation {
 
     /// Transfer a case to another queue, with the status new.
     ///
-    /// `undo-transfer` can undo the transfer within ten minutes, unless work on the case has begun.
+    /// `undo_transfer` can undo the transfer within ten minutes, unless work on the case has begun.
     public static func transfer(toQueue queue: String, reason: String = "") -> CaseOperation {
         CaseOperation(.transferToQueue(.with {
             $0.queue = queue
@@ -257,10 +257,10 @@ extension CaseOperation {
 
     /// As a supervisor, permanently remove one message or attachment, or chosen words.
     ///
-    /// With a message go its raw email and a title that came from it, and an unsent email is not sent.
-    /// Words are overwritten with X in every text of the case and of the cases merged with it, also in
-    /// quotations, and the raw emails that hold them go. The audit trail is kept. A follow-up, and a
-    /// case that was split off, are not changed.
+    /// With a message go its original email and a title that came from it, and an unsent email is
+    /// not sent. Words are overwritten with X in every text of the case and of the cases merged with
+    /// it, also in quotations, and the original emails that hold them go. The audit trail is kept. A
+    /// follow-up, and a case that was split off, are not changed.
     public static func redact(entry: UInt64 = 0, attachment: UInt32 = 0) -> CaseOperation {
         CaseOperation(.redact(.with {
             $0.entry = entry
@@ -293,9 +293,9 @@ extension CaseOperation {
     /// Set the role of another sender in a case.
     ///
     /// Email from a `customer` (the customer at another address) or a `participant` can change the
-    /// case's status. Participants also get a copy of each reply. Email from a `machine` is stored as
-    /// notes. `other` clears the role. The role applies to the case and its follow-ups, and gives no
-    /// access.
+    /// case's status. Participants also get a copy of each reply. Email from a `automated` is stored
+    /// as notes. `other` clears the role. The role applies to the case and its follow-ups, and gives
+    /// no access.
     public static func markSender(_ email: String, as kind: SenderKind) -> CaseOperation {
         CaseOperation(.markSender(.init(email: email, kind: kind)))
     }
@@ -326,7 +326,7 @@ extension CaseOperation {
     /// result refers. Messages that came meanwhile stay on the other case, and can be split off.
     public static let undoMerge = CaseOperation(.undoMerge(.init()))
 
-    /// As a reviewer or supervisor, rate a case and add remarks. The customer sees neither.
+    /// As a reviewer or supervisor, rate a case and add a comment. The customer sees neither.
     public static func review(rating: UInt32, comment: String = "") -> CaseOperation {
         CaseOperation(.review(.init(rating: rating, comment: comment)))
     }

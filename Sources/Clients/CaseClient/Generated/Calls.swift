@@ -13,8 +13,8 @@ extension CaseClient {
     /// The calls of the service `Backups`.
     public var backups: Backups { Backups(client: self) }
 
-    /// Requires the admin role. Every call is safe to repeat. No response contains
-    /// a key. Times are milliseconds since 1970, and 0 means never.
+    /// The continuous backup, and the end of a restore. Requires an admin. Every call is safe to repeat.
+    /// No response contains a key.
     public struct Backups: Sendable {
         let client: CaseClient
 
@@ -52,8 +52,8 @@ extension CaseClient {
             try await client.write(BackupsMethods.verify, .init(), options)
         }
 
-        /// Proves that a copy of the rescue file has all that a restore or a new node needs today. Fails
-        /// with INVALID_ARGUMENT, which names the parts that differ, if it has not.
+        /// Proves that a copy of the rescue file has all that a restore or a new node needs today. If it
+        /// has not, the error names the parts that differ.
         /// - Parameters:
         ///   - content: The text of a copy of `rescue.json`.
         ///   - options: The deadline and token of this call.
@@ -74,10 +74,10 @@ extension CaseClient {
             try await client.write(BackupsMethods.stop, .init(), options)
         }
 
-        /// Lets a restored cluster read mailboxes, fire timers and send mail.
+        /// Lets a restored cluster read mailboxes, fire timers and send email.
         /// - Parameters:
         ///   - dryRun: If true, the call returns its report but changes nothing.
-        ///   - sendWaiting: If true, sends the mails that were still unsent in the restored data. By default they are
+        ///   - sendWaiting: If true, sends the emails that were still unsent in the restored data. By default they are
         ///     marked as failed, because the original cluster may have sent them already.
         ///   - options: The deadline and token of this call.
         @discardableResult
@@ -95,9 +95,10 @@ extension CaseClient {
     /// The calls of the service `Directory`.
     public var directory: Directory { Directory(client: self) }
 
-    /// Manages users, teams, queues, saved replies, views, widgets, custom fields, blocked senders and
-    /// tokens. Each kind is listed, put and removed in the same way. A put replaces the whole item, and
-    /// one that changes nothing succeeds without an event in the audit log.
+    /// The directory holds users, teams, queues, saved replies, views, widgets, custom fields, blocked
+    /// senders and tokens. Changes need an admin, unless a call says otherwise. Each kind is listed, put
+    /// and removed in the same way. A put replaces the whole item, and one that changes nothing succeeds
+    /// without an event in the audit log.
     public struct Directory: Sendable {
         let client: CaseClient
 
@@ -119,10 +120,9 @@ extension CaseClient {
             try await client.command(DirectoryMethods.putUser, .with { $0.user = user; $0.renameFrom = renameFrom; ($0.createOnly, $0.directoryVersion) = condition.fields }, options).directoryVersion
         }
 
-        /// Removes a person or program from the directory. Their tokens become invalid, and they no longer
-        /// own their cases.
+        /// Removes a user. Their tokens stop working, and their cases go back to the queues.
         /// - Parameters:
-        ///   - name: The item's name: a mailbox's is its address, and a token's its ID.
+        ///   - name: The item's name: a mailbox's is its address, an article's its slug, and a token's its ID.
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: The directory's version after the change.
         @discardableResult
@@ -149,7 +149,7 @@ extension CaseClient {
 
         /// Sets whether an agent accepts new cases. The caller must be that agent or a supervisor.
         /// - Parameters:
-        ///   - presence: The new presence. Required.
+        ///   - presence: The new presence.
         ///   - name: The user's name. "me" or empty means the caller.
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: The directory's version after the change.
@@ -176,11 +176,11 @@ extension CaseClient {
             try await client.command(DirectoryMethods.setPreferences, request, options).directoryVersion
         }
 
-        /// Reports that the caller has typed or clicked and is therefore present. The desk (the agents'
-        /// web UI) calls this at most every 30 s. Every call that changes data also counts as activity.
+        /// Reports that the caller has typed or clicked and is therefore present. The desk (the desk)
+        /// calls this at most every 30 s. Every call that changes data also counts as activity.
         /// - Parameters:
         ///   - caseID: The case on which the caller is typing, or empty. For the next 10 minutes, the case is not
-        ///     taken from the caller for being absent, even if they close the web UI.
+        ///     taken from the caller for being absent, even if they close the desk.
         ///   - options: The deadline and token of this call.
         public func heartbeat(
             typingOn caseID: CaseID? = nil,
@@ -189,7 +189,7 @@ extension CaseClient {
             _ = try await client.read(DirectoryMethods.heartbeat, .with { $0.caseID = caseID }, options)
         }
 
-        /// Returns the user that owns the call's token.
+        /// Returns the user whose token makes the call.
         /// - Parameters:
         ///   - options: The deadline and token of this call.
         public func me(
@@ -218,7 +218,7 @@ extension CaseClient {
 
         /// Removes a team that nothing refers to.
         /// - Parameters:
-        ///   - name: The item's name: a mailbox's is its address, and a token's its ID.
+        ///   - name: The item's name: a mailbox's is its address, an article's its slug, and a token's its ID.
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: The directory's version after the change.
         @discardableResult
@@ -263,7 +263,7 @@ extension CaseClient {
 
         /// Removes a queue. The queue must not be the default queue, and all of its cases must have ended.
         /// - Parameters:
-        ///   - name: The item's name: a mailbox's is its address, and a token's its ID.
+        ///   - name: The item's name: a mailbox's is its address, an article's its slug, and a token's its ID.
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: The directory's version after the change.
         @discardableResult
@@ -308,7 +308,7 @@ extension CaseClient {
 
         /// Removes a saved reply that no trigger sends. Supervisors may also call this.
         /// - Parameters:
-        ///   - name: The item's name: a mailbox's is its address, and a token's its ID.
+        ///   - name: The item's name: a mailbox's is its address, an article's its slug, and a token's its ID.
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: The directory's version after the change.
         @discardableResult
@@ -351,7 +351,7 @@ extension CaseClient {
 
         /// Removes a saved view.
         /// - Parameters:
-        ///   - name: The view's name. Required.
+        ///   - name: The view's name.
         ///   - shared: True for a shared view, false for one of the caller's own.
         ///   - options: The idempotency key, deadline and token of this call.
         public func removeView(
@@ -396,7 +396,7 @@ extension CaseClient {
 
         /// Removes a widget, which ends the tokens of its visitors for good. Their cases stay.
         /// - Parameters:
-        ///   - name: The item's name: a mailbox's is its address, and a token's its ID.
+        ///   - name: The item's name: a mailbox's is its address, an article's its slug, and a token's its ID.
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: The directory's version after the change.
         @discardableResult
@@ -424,7 +424,7 @@ extension CaseClient {
         /// Gives a widget a new signing key, and returns it this once. The former key stops working; chats
         /// that began with it go on. Requires an admin.
         /// - Parameters:
-        ///   - widget: The widget's name. Required.
+        ///   - widget: The widget's name.
         ///   - options: The deadline and token of this call.
         /// - Returns: The secret with which the site signs its JWTs. The bytes of this text are the HMAC key.
         @discardableResult
@@ -467,7 +467,7 @@ extension CaseClient {
 
         /// Removes the definition of a custom field. Cases keep their values.
         /// - Parameters:
-        ///   - name: The item's name: a mailbox's is its address, and a token's its ID.
+        ///   - name: The item's name: a mailbox's is its address, an article's its slug, and a token's its ID.
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: The directory's version after the change.
         @discardableResult
@@ -511,7 +511,7 @@ extension CaseClient {
 
         /// Unblocks a sender. Their cases stay in the trash. For supervisors and admins.
         /// - Parameters:
-        ///   - name: The item's name: a mailbox's is its address, and a token's its ID.
+        ///   - name: The item's name: a mailbox's is its address, an article's its slug, and a token's its ID.
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: The directory's version after the change.
         @discardableResult
@@ -547,7 +547,7 @@ extension CaseClient {
 
         /// Revokes a token and the sessions that were started with it.
         /// - Parameters:
-        ///   - name: The item's name: a mailbox's is its address, and a token's its ID.
+        ///   - name: The item's name: a mailbox's is its address, an article's its slug, and a token's its ID.
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: The directory's version after the change.
         @discardableResult
@@ -592,8 +592,8 @@ extension CaseClient {
         /// Emails a staff member a link that signs them in once, in any browser, within 7 days. If no
         /// email can be sent, the response has the link instead. Requires an admin.
         /// - Parameters:
-        ///   - name: The staff member's name. Required.
-        ///   - language: The email's language, such as "sv". Empty selects the company's.
+        ///   - name: The staff member's name.
+        ///   - language: The email's language, such as "sv". Leave it out for the company's.
         ///   - withoutEmail: If true, no email is sent, and the caller passes the link on.
         ///   - options: The deadline and token of this call.
         @discardableResult
@@ -656,9 +656,9 @@ extension CaseClient {
         /// Restores a removed queue, team, saved reply or staff member with all of its data except tokens.
         /// Supervisors may restore saved replies.
         /// - Parameters:
-        ///   - subject: The kind of entry: "team", "queue", "reply", "widget", "field", "trigger" or "user". Required. A
+        ///   - subject: The kind of item: `team`, `queue`, `saved-reply`, `widget`, `field`, `trigger` or `user`. A
         ///     widget comes back without its signing key.
-        ///   - name: The entry's name. Required.
+        ///   - name: The item's name.
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: The directory's version after the change.
         @discardableResult
@@ -698,7 +698,7 @@ extension CaseClient {
         /// Tests a mailbox's credentials, then connects the mailbox or replaces its stored credentials.
         /// For an OAuth mailbox, the call only returns the provider's sign-in URL.
         /// - Parameters:
-        ///   - mailbox: The mailbox's settings. Required.
+        ///   - mailbox: The mailbox's settings.
         ///   - password: The mailbox's password. Required unless the mailbox uses an OAuth provider.
         ///   - smtpPassword: The password for sending, if it differs from `password`.
         ///   - createOnly: If true, the call fails with the kind `exists` if the address is connected.
@@ -718,10 +718,10 @@ extension CaseClient {
         /// Tests a mailbox's credentials, then connects the mailbox or replaces its stored credentials.
         /// For an OAuth mailbox, the call only returns the provider's sign-in URL.
         /// - Parameters:
-        ///   - mailbox: The mailbox's settings. Required.
+        ///   - mailbox: The mailbox's settings.
         ///   - redirectUri: The URL to which the OAuth provider redirects the browser after sign-in. Used only with OAuth.
         ///   - options: The deadline and token of this call.
-        /// - Returns: The address at which the admin signs in; empty once the mailbox is connected.
+        /// - Returns: The address at which the admin signs in; null once the mailbox is connected.
         @discardableResult
         public func authorizationURL(
             for mailbox: Mailbox,
@@ -746,8 +746,8 @@ extension CaseClient {
 
         /// Chooses which of the emails that were in the inbox at the first connection become cases.
         /// - Parameters:
-        ///   - imports: See `Mailbox.imports`. Required.
-        ///   - email: The mailbox. Required.
+        ///   - imports: See `Mailbox.imports`.
+        ///   - email: The mailbox.
         ///   - options: The deadline and token of this call.
         public func importEmails(
             _ imports: String,
@@ -757,10 +757,10 @@ extension CaseClient {
             _ = try await client.write(MailboxesMethods.chooseImports, .with { $0.imports = imports; $0.email = email }, options)
         }
 
-        /// Stops reading a mailbox and deletes its credentials. The mail address stays assigned to its
+        /// Stops reading a mailbox and deletes its credentials. The email address stays assigned to its
         /// queue.
         /// - Parameters:
-        ///   - name: The item's name: a mailbox's is its address, and a token's its ID.
+        ///   - name: The item's name: a mailbox's is its address, an article's its slug, and a token's its ID.
         ///   - options: The idempotency key, deadline and token of this call.
         public func remove(
             _ name: String,
@@ -785,7 +785,7 @@ extension CaseClient {
 
         /// Adds, changes or renames an OAuth provider. Empty fields keep their values.
         /// - Parameters:
-        ///   - provider: The provider's settings. Required.
+        ///   - provider: The provider's settings.
         ///   - clientSecret: The application's secret.
         ///   - createOnly: If true, the call fails with the kind `exists` if the name is taken.
         ///   - renameFrom: The provider's present name, to rename it. It must exist, and the new name must be free. Its
@@ -804,7 +804,7 @@ extension CaseClient {
         /// Removes an OAuth provider that no mailbox uses. A predefined one loses its client ID and
         /// secret.
         /// - Parameters:
-        ///   - name: The item's name: a mailbox's is its address, and a token's its ID.
+        ///   - name: The item's name: a mailbox's is its address, an article's its slug, and a token's its ID.
         ///   - options: The idempotency key, deadline and token of this call.
         public func removeProvider(
             _ name: String,
@@ -813,13 +813,12 @@ extension CaseClient {
             _ = try await client.command(MailboxesMethods.removeProvider, .with { $0.name = name }, options)
         }
 
-        /// Sends a test mail and returns the steps completed so far. Repeat the call on the same node
+        /// Sends a test email and returns the steps completed so far. Repeat the call on the same node
         /// until `done` is true.
         /// - Parameters:
-        ///   - email: The mailbox. Required.
+        ///   - email: The mailbox.
         ///   - replyTo: The address to use as the customer of the resulting case. An agent's reply is sent there.
-        ///     Required.
-        ///   - key: Identifies this test. A call with a new key sends a new mail. Required.
+        ///   - key: Identifies this test. A call with a new key sends a new email.
         ///   - options: The deadline and token of this call.
         public func test(
             _ email: String,
@@ -871,9 +870,9 @@ extension CaseClient {
             try await client.command(TriggersMethods.put, .with { $0.trigger = trigger; $0.renameFrom = renameFrom; ($0.createOnly, $0.directoryVersion) = condition.fields }, options).directoryVersion
         }
 
-        /// Removes a trigger. `Directory.Restore` brings it back.
+        /// Removes a trigger. `Directory/Restore` brings it back.
         /// - Parameters:
-        ///   - name: The item's name: a mailbox's is its address, and a token's its ID.
+        ///   - name: The item's name: a mailbox's is its address, an article's its slug, and a token's its ID.
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: The directory's version after the change.
         @discardableResult
@@ -887,7 +886,7 @@ extension CaseClient {
         /// Returns those of the caller's last 1,000 cases that meet a trigger's conditions, as they were
         /// when they were created. Changes nothing. Requires a supervisor, because admins see no cases.
         /// - Parameters:
-        ///   - trigger: The trigger. Only its conditions count, and it need not be saved. Required.
+        ///   - trigger: The trigger. Only its conditions count, and it need not be saved.
         ///   - options: The deadline and token of this call.
         public func test(
             _ trigger: Trigger,
@@ -902,25 +901,26 @@ extension CaseClient {
     /// The calls of the service `Customers`.
     public var customers: Customers { Customers(client: self) }
 
-    /// The customer service, for agents, supervisors and integrations. A profile groups a customer's
-    /// identities for staff. It belongs to no team, and gives no access to any case.
+    /// Customers and their profiles, for agents, supervisors and integrations. A profile groups a
+    /// customer's identities: email addresses, phone numbers and sign-ins. It belongs to no team, and
+    /// gives no access to any case.
     ///
     /// The field `customer` of each request takes any of: a `Customer.id`, an email address, a phone
-    /// number, a `mailto:`, `tel:` or `visitor:` URI, a requester's name in the directory, or the ID of
-    /// a case, which stands for that case's customer.
+    /// number, a `mailto:`, `tel:` or `visitor:` URI, a requester's user name, or the ID of a case,
+    /// which stands for that case's customer.
     public struct Customers: Sendable {
         let client: CaseClient
 
         /// Reads a customer, with a page of the cases of all their identities. It works without a profile
-        /// too. Somebody who has neither a profile nor a case is `not_found`. A reviewer reads only the
+        /// too. Somebody who has neither a profile nor a case is `not-found`. A reviewer reads only the
         /// customers of their teams' cases.
         /// - Parameters:
         ///   - customer: The customer: an ID, an email address, a phone number, or the ID of one of their cases. Give
         ///     either this or `external_id`.
         ///   - externalID: Finds the customer by `Customer.external_id`. That of a profile that was merged away leads to the
         ///     one that took it in.
-        ///   - pageSize: The number of cases, from 1 to 500. 0 selects the default of 50.
-        ///   - pageToken: The token from the previous page.
+        ///   - pageSize: The number of cases, from 1 to 500. The default is 50.
+        ///   - pageToken: The `next_page_token` of the previous page.
         ///   - withDeleted: If true, the cases in the trash are listed too. Supervisors only.
         ///   - options: The deadline and token of this call.
         public func get(
@@ -972,12 +972,12 @@ extension CaseClient {
         /// first. A profile without such a case stands at the time of its creation. A reviewer gets only the
         /// customers of their teams' cases. With `updated_since` it lists the profiles that have changed.
         /// - Parameters:
-        ///   - query: If set, lists only the customers that match as in `Find`, unverified ones too. A search has one
-        ///     page.
+        ///   - query: If set, lists only the customers that match as in `Search`, unverified ones too. A search has
+        ///     one page.
         ///   - updatedSince: If set, lists only the profiles that were created or changed at or after this time, the oldest
         ///     change first. It does not go with a search.
         ///   - pageSize: The number of customers, from 1 to 100. The default is 50.
-        ///   - pageToken: The token from the previous page.
+        ///   - pageToken: The `next_page_token` of the previous page.
         ///   - options: The deadline and token of this call.
         public func list(
             matching query: String = "",
@@ -1006,8 +1006,8 @@ extension CaseClient {
         /// name, company, language and external ID where it has none. Neither customer needs a profile
         /// beforehand.
         /// - Parameters:
-        ///   - customer: One customer. Required.
-        ///   - other: The other customer. Required.
+        ///   - customer: One customer.
+        ///   - other: The other customer.
         ///   - options: The idempotency key, deadline and token of this call.
         @discardableResult
         public func merge(
@@ -1020,8 +1020,8 @@ extension CaseClient {
 
         /// Removes from a profile whatever a merge added. The other customer is then as before the merge.
         /// - Parameters:
-        ///   - customer: The customer. Required.
-        ///   - number: The merge's `CustomerMerge.number`. 0 selects the latest.
+        ///   - customer: The customer.
+        ///   - number: The merge's `CustomerMerge.number`. Leave it out for the latest.
         ///   - options: The idempotency key, deadline and token of this call.
         @discardableResult
         public func undoMerge(
@@ -1037,7 +1037,7 @@ extension CaseClient {
         /// the trash, and internal notes.
         /// - Parameters:
         ///   - customer: The customer: an ID, an email address, a phone number, or the ID of one of their cases.
-        ///   - pageToken: The token from the previous page.
+        ///   - pageToken: The `next_page_token` of the previous page.
         ///   - options: The deadline and token of this call.
         public func export(
             _ customer: String,
@@ -1050,7 +1050,7 @@ extension CaseClient {
         /// As a supervisor, permanently erases one batch of a customer's cases, and the profile after the
         /// last one. Repeat the call with the response's `customer` until `done`. It is safe to repeat.
         /// - Parameters:
-        ///   - customer: The customer. Required.
+        ///   - customer: The customer.
         ///   - reason: The reason, which each erased case keeps: leave names out.
         ///   - options: The deadline and token of this call.
         @discardableResult
@@ -1107,7 +1107,7 @@ extension CaseClient {
 
         /// Removes a webhook. Events that wait are never sent.
         /// - Parameters:
-        ///   - name: The item's name: a mailbox's is its address, and a token's its ID.
+        ///   - name: The item's name: a mailbox's is its address, an article's its slug, and a token's its ID.
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: The directory's version after the change.
         @discardableResult
@@ -1120,7 +1120,7 @@ extension CaseClient {
 
         /// Returns the secret with which a receiver verifies the signatures.
         /// - Parameters:
-        ///   - name: The webhook's name. Required.
+        ///   - name: The webhook's name.
         ///   - renew: If true, a new secret replaces the old one. For one more day, requests have a signature by each.
         ///   - options: The deadline and token of this call.
         /// - Returns: `whsec_` and 32 bytes in base64.
@@ -1135,9 +1135,9 @@ extension CaseClient {
 
         /// Sends an event of the type `webhook.test` once. If it arrives, failed events are tried at once.
         /// - Parameters:
-        ///   - name: The webhook's name. Required.
+        ///   - name: The webhook's name.
         ///   - options: The deadline and token of this call.
-        /// - Returns: The attempt, whose `problem` is empty if the test arrived.
+        /// - Returns: The attempt, whose `error` is empty if the test arrived.
         @discardableResult
         public func test(
             _ name: String,
@@ -1149,7 +1149,7 @@ extension CaseClient {
         /// Returns the latest deliveries, and the events that fail or are set aside, as of about a second
         /// ago.
         /// - Parameters:
-        ///   - name: The webhook's name. Required.
+        ///   - name: The webhook's name.
         ///   - options: The deadline and token of this call.
         public func deliveries(
             of name: String,
@@ -1175,8 +1175,8 @@ extension CaseClient {
 
         /// Gives up on an event that is set aside, or on a failing one, so that those behind it are sent.
         /// - Parameters:
-        ///   - eventID: An ID from `WebhookDeliveries.failing` or `set_aside`. Required.
-        ///   - name: The webhook's name. Required.
+        ///   - eventID: An ID from `WebhookDeliveries.failing` or `set_aside`.
+        ///   - name: The webhook's name.
         ///   - options: The idempotency key, deadline and token of this call.
         public func skip(
             _ eventID: String,
@@ -1192,13 +1192,12 @@ extension CaseClient {
     /// The calls of the service `Cases`.
     public var cases: Cases { Cases(client: self) }
 
-    /// The case service. Every call needs `authorization: Bearer <token>`. If a user repeats a
-    /// command with the same idempotency key, on any node, the command returns its original result and
-    /// has no further effect.
+    /// Creates, reads and changes cases. Every call needs a token. If a user repeats a change with the
+    /// same `idempotency_key`, on any node, it returns its first result and has no further effect.
     public struct Cases: Sendable {
         let client: CaseClient
 
-        /// Creates a case.
+        /// Creates a case with its first message.
         /// - Parameters:
         ///   - request: The request.
         ///   - options: The idempotency key, deadline and token of this call.
@@ -1245,9 +1244,9 @@ extension CaseClient {
             try await client.write(CasesMethods.reassignAll, .with { $0.assignee = assignee; $0.to = to; $0.reason = reason; $0.pageToken = pageToken }, options.slow)
         }
 
-        /// Reads one case; linearizable.
+        /// Reads one case, with every change that was made before the call.
         /// - Parameters:
-        ///   - caseID: The case's ID or number. Required.
+        ///   - caseID: The case's ID or number.
         ///   - options: The deadline and token of this call.
         public func get(
             _ caseID: CaseID,
@@ -1256,8 +1255,7 @@ extension CaseClient {
             try await client.read(CasesMethods.get, .with { $0.caseID = caseID }, options)
         }
 
-        /// Lists the cases that the caller may see. The read is linearizable per shard, but is not a
-        /// cluster-wide snapshot.
+        /// Lists the cases that the caller may see, with every change that was made before the call.
         /// - Parameters:
         ///   - request: The request.
         ///   - options: The deadline and token of this call.
@@ -1268,14 +1266,13 @@ extension CaseClient {
             try await client.read(CasesMethods.list, request, options)
         }
 
-        /// Lists the cases that the caller may see. The read is linearizable per shard, but is not a
-        /// cluster-wide snapshot.
+        /// Lists the cases that the caller may see, with every change that was made before the call.
         ///
         /// The sequence reads one page after the other, as it is iterated.
         /// - Parameters:
         ///   - request: The request.
         ///   - options: The deadline and token of each call.
-        /// - Returns: At most page_size cases.
+        /// - Returns: The cases. Some keys have a value only in `Cases/Get`, as their descriptions say.
         public func all(
             _ request: ListRequest = .init(),
             options: CaseCallOptions = CaseCallOptions()
@@ -1293,7 +1290,7 @@ extension CaseClient {
         ///     The filters are `from:`, `queue:`, `tag:`, `status:`, `priority:`, `channel:`, `assignee:`,
         ///     `after:`, `before:` and `on:` (the day of creation, as 2026-03-31), and `KEY:` for a custom
         ///     field. A value with spaces needs quotes.
-        ///   - pageSize: The page size, from 1 to 100. 0 selects the default of 20.
+        ///   - pageSize: The page size, from 1 to 100. The default is 20.
         ///   - pageToken: The token from the previous page of the same query.
         ///   - options: The deadline and token of this call.
         public func search(
@@ -1341,13 +1338,13 @@ extension CaseClient {
             try await client.read(CasesMethods.reportCases, request, options)
         }
 
-        /// Reads a page of a case's history.
+        /// Lists a case's entries, oldest first: its messages, notes and changes.
         /// - Parameters:
-        ///   - caseID: The case's ID or number. Required.
+        ///   - caseID: The case's ID or number.
         ///   - afterEntry: Leaves out the entries up to this number.
         ///   - pageSize: The most entries on the page, from 1 to 500. The default is 100.
         ///   - pageToken: The `next_page_token` of the previous page.
-        ///   - includeQuoted: If true, returns the full text of mails. Otherwise quoted text is omitted, and each message
+        ///   - includeQuoted: If true, returns the full text of emails. Otherwise quoted text is omitted, and each message
         ///     reports the number of omitted lines.
         ///   - options: The deadline and token of this call.
         public func listEntries(
@@ -1361,13 +1358,13 @@ extension CaseClient {
             try await client.read(CasesMethods.listEntries, .with { $0.caseID = caseID; $0.afterEntry = afterEntry; $0.pageSize = pageSize; $0.pageToken = pageToken; $0.includeQuoted = includeQuoted }, options)
         }
 
-        /// Reads a page of a case's history.
+        /// Lists a case's entries, oldest first: its messages, notes and changes.
         ///
         /// The sequence reads one page after the other, as it is iterated.
         /// - Parameters:
-        ///   - caseID: The case's ID or number. Required.
+        ///   - caseID: The case's ID or number.
         ///   - afterEntry: Leaves out the entries up to this number.
-        ///   - includeQuoted: If true, returns the full text of mails. Otherwise quoted text is omitted, and each message
+        ///   - includeQuoted: If true, returns the full text of emails. Otherwise quoted text is omitted, and each message
         ///     reports the number of omitted lines.
         ///   - options: The deadline and token of each call.
         /// - Returns: The entries, sorted by number.
@@ -1383,7 +1380,7 @@ extension CaseClient {
         /// Reports that the caller is viewing a case. Returns the other staff who viewed it in the last
         /// minute.
         /// - Parameters:
-        ///   - caseID: The case's ID or number. Required.
+        ///   - caseID: The case's ID or number.
         ///   - options: The deadline and token of this call.
         /// - Returns: The viewers' names in the directory.
         public func viewers(
@@ -1393,11 +1390,11 @@ extension CaseClient {
             try await client.read(CasesMethods.view, .with { $0.caseID = caseID }, options).names
         }
 
-        /// As a chat's visitor, reports the last history entry that was shown. Replies that were seen are
-        /// not emailed. The case gets no new version, and the call is safe to repeat.
+        /// As a chat's visitor, reports the last entry that was shown. Replies that were seen are not
+        /// emailed. The case gets no new version, and the call is safe to repeat.
         /// - Parameters:
-        ///   - caseID: The case's ID or number. Required.
-        ///   - through: The number of the last history entry that was shown.
+        ///   - caseID: The case's ID or number.
+        ///   - through: The number of the last entry that was shown.
         ///   - options: The deadline and token of this call.
         public func markSeen(
             _ caseID: CaseID,
@@ -1409,7 +1406,7 @@ extension CaseClient {
 
         /// Tells the other side of a live chat that the caller is typing. Repeat it every three seconds.
         /// - Parameters:
-        ///   - caseID: The case's ID or number. Required.
+        ///   - caseID: The case's ID or number.
         ///   - options: The deadline and token of this call.
         public func typing(
             in caseID: CaseID,
@@ -1421,7 +1418,7 @@ extension CaseClient {
         /// Lists at most 20 colleagues whom a note on the case can @mention: those who may read it. Staff
         /// only.
         /// - Parameters:
-        ///   - caseID: The case's ID or number. Required.
+        ///   - caseID: The case's ID or number.
         ///   - query: The beginning of a name, or of a word of a display name, in any letter case. At most 320 bytes.
         ///     Empty matches everybody.
         ///   - options: The deadline and token of this call.
@@ -1437,8 +1434,8 @@ extension CaseClient {
         /// Takes a case out of the caller's list of mentions. The case gets no new version, and the call is
         /// safe to repeat.
         /// - Parameters:
-        ///   - caseID: The case's ID or number. Required.
-        ///   - through: The number of the last history entry that was shown. A later mention stays. 0 stands for all.
+        ///   - caseID: The case's ID or number.
+        ///   - through: The number of the last entry that was shown. A later mention stays. 0 stands for all.
         ///   - options: The deadline and token of this call.
         public func readMention(
             on caseID: CaseID,
@@ -1451,8 +1448,8 @@ extension CaseClient {
         /// Finds the places from which the action `redact` would remove some words, and changes nothing.
         /// For supervisors.
         /// - Parameters:
-        ///   - caseID: The case's ID or number. Required.
-        ///   - words: See `RedactAction.words`. Required.
+        ///   - caseID: The case's ID or number.
+        ///   - words: See `RedactAction.words`.
         ///   - options: The deadline and token of this call.
         public func previewRedaction(
             _ caseID: CaseID,
@@ -1462,9 +1459,10 @@ extension CaseClient {
             try await client.read(CasesMethods.previewRedaction, .with { $0.caseID = caseID; $0.words = words }, options)
         }
 
-        /// Recomputes a case's audit chain from its entries.
+        /// Checks that no entry of a case was tampered with, by recomputing the chain of hashes of its
+        /// audit log.
         /// - Parameters:
-        ///   - caseID: The case's ID or number. Required.
+        ///   - caseID: The case's ID or number.
         ///   - options: The deadline and token of this call.
         public func verifyAuditLog(
             _ caseID: CaseID,
@@ -1473,7 +1471,7 @@ extension CaseClient {
             try await client.read(CasesMethods.verifyAuditLog, .with { $0.caseID = caseID }, options)
         }
 
-        /// Reads the original, unparsed message of a history entry.
+        /// Reads the email of an entry as it was received, or the record of its chat or call.
         /// - Parameters:
         ///   - caseID: The case's ID or number.
         ///   - entry: The entry's number.
@@ -1504,7 +1502,7 @@ extension CaseClient {
             try await client.read(CasesMethods.getAttachment, .with { $0.caseID = caseID; $0.entry = entry; $0.attachment = attachment; $0.chunk = chunk }, options)
         }
 
-        /// Lists the mails to customers that await delivery. For supervisors and admins.
+        /// Lists the emails to customers that await delivery. For supervisors and admins.
         /// - Parameters:
         ///   - pageSize: The most emails on the page, from 1 to 500. The default is 100.
         ///   - pageToken: The `next_page_token` of the previous page.
@@ -1517,23 +1515,23 @@ extension CaseClient {
             try await client.read(CasesMethods.listOutbox, .with { $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
         }
 
-        /// Lists the mails to customers that await delivery. For supervisors and admins.
+        /// Lists the emails to customers that await delivery. For supervisors and admins.
         ///
         /// The sequence reads one page after the other, as it is iterated.
         /// - Parameters:
         ///   - options: The deadline and token of each call.
-        /// - Returns: The mails that have waited longest, oldest first.
+        /// - Returns: The emails that have waited longest, oldest first.
         public func outbox(
             options: CaseCallOptions = CaseCallOptions()
         ) -> PagedList<Delivery> {
             PagedList<Delivery>(client, CasesMethods.listOutbox, .with { $0.pageSize = 500 }, options, items: { $0.emails })
         }
 
-        /// Immediately retries mails whose last delivery attempt failed. For supervisors and admins.
+        /// Immediately retries emails whose last delivery attempt failed. For supervisors and admins.
         /// - Parameters:
-        ///   - caseID: Retries only the mails of this case. Empty selects all cases.
+        ///   - caseID: Retries only the emails of this case. Leave it out for all cases.
         ///   - options: The deadline and token of this call.
-        /// - Returns: The number of mails being retried. They are sent as fast as the relay's rate limit allows.
+        /// - Returns: The number of emails being retried. They are sent as fast as the relay's rate limit allows.
         @discardableResult
         public func retryOutbox(
             of caseID: CaseID? = nil,
@@ -1605,7 +1603,7 @@ extension CaseClient {
         /// OpenLink, because the link may be somebody else's. Refused as `unauthenticated` if the link is
         /// unknown or has expired.
         /// - Parameters:
-        ///   - secret: The text after `#` in the link. Required.
+        ///   - secret: The text after `#` in the link.
         ///   - options: The deadline and token of this call.
         public func describeLink(
             _ secret: String,
@@ -1617,7 +1615,7 @@ extension CaseClient {
         /// Exchanges a link for a token. Refused as `unauthenticated`, here or by Directory.SignIn, if the
         /// link has expired or was used.
         /// - Parameters:
-        ///   - secret: The text after `#` in the link. Required.
+        ///   - secret: The text after `#` in the link.
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: The token.
         @discardableResult
@@ -1651,7 +1649,7 @@ extension CaseClient {
             try await client.read(AssistantMethods.suggest, request, options)
         }
 
-        /// Ranks all articles for questions whose right article is known. For staff and admins.
+        /// Ranks all articles for questions whose correct article is known. For staff and admins.
         /// - Parameters:
         ///   - questions: At most 64 questions. Without any, the response only reports the state of the embeddings.
         ///   - options: The deadline and token of this call.
@@ -1663,8 +1661,8 @@ extension CaseClient {
         }
 
         /// Has the language model draft a reply from public articles. The model gets no internal note.
-        /// Nothing is stored or sent. For agents and supervisors. Fails with FAILED_PRECONDITION and the
-        /// field `model-url` if no model is set, `articles` if none matches, or `model` if it fails.
+        /// Nothing is stored or sent. For agents and supervisors. Fails with the code
+        /// `failed_precondition` if no model is set, no article matches, or the model fails.
         /// - Parameters:
         ///   - request: The request.
         ///   - options: The deadline and token of this call.
@@ -1710,7 +1708,7 @@ extension CaseClient {
         /// Returns what AI agents have offered, resolved and escalated, and which articles agents have
         /// sent. For supervisors, reviewers and admins.
         /// - Parameters:
-        ///   - days: The number of days, at most 366. 0 selects 30.
+        ///   - days: The number of days, at most 366. The default is 30.
         ///   - options: The deadline and token of this call.
         public func assistantReport(
             days: UInt32 = 0,
@@ -1721,7 +1719,7 @@ extension CaseClient {
 
         /// Returns the counts of each article that was used. For all staff.
         /// - Parameters:
-        ///   - days: The number of days, at most 366. 0 selects 30.
+        ///   - days: The number of days, at most 366. The default is 30.
         ///   - pageSize: The most items on the page, from 1 to 500. The default is 500.
         ///   - pageToken: The `next_page_token` of the previous page.
         ///   - options: The deadline and token of this call.
@@ -1747,7 +1745,7 @@ extension CaseClient {
 
         /// Returns the recent questions that no article answers. For supervisors.
         /// - Parameters:
-        ///   - days: The number of days, at most 366. 0 selects 30.
+        ///   - days: The number of days, at most 366. The default is 30.
         ///   - pageSize: The most items on the page, from 1 to 500. The default is 500.
         ///   - pageToken: The `next_page_token` of the previous page.
         ///   - options: The deadline and token of this call.
@@ -1791,8 +1789,8 @@ extension CaseClient {
 
         /// Changes one setting.
         /// - Parameters:
-        ///   - name: The setting's name. Required.
-        ///   - value: The new value. Required.
+        ///   - name: The setting's name.
+        ///   - value: The new value.
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: The setting.
         @discardableResult
@@ -1820,7 +1818,7 @@ extension CaseClient {
             try await client.command(ClusterMethods.setSettings, .with { $0.settings = settings; $0.expected = expected }, options).settings
         }
 
-        /// Lists past and upcoming nightly runs.
+        /// Lists past and upcoming archive runs.
         /// - Parameters:
         ///   - pageSize: The most runs on the page, from 1 to 100. The default is 10.
         ///   - pageToken: The `next_page_token` of the previous page.
@@ -1833,7 +1831,7 @@ extension CaseClient {
             try await client.read(ClusterMethods.listArchiveRuns, .with { $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
         }
 
-        /// Lists past and upcoming nightly runs.
+        /// Lists past and upcoming archive runs.
         ///
         /// The sequence reads one page after the other, as it is iterated.
         /// - Parameters:
@@ -1848,7 +1846,7 @@ extension CaseClient {
         /// Returns checksums of this node's replicas, for comparison with other nodes. Reads every row.
         /// Needs admin.
         /// - Parameters:
-        ///   - shards: The shards to checksum. Empty selects all.
+        ///   - shards: The shards to checksum. Leave it out for all.
         ///   - options: The deadline and token of this call.
         /// - Returns: One checksum per shard.
         public func checksums(
@@ -1876,7 +1874,7 @@ extension CaseClient {
         /// nodes have no quorum without this node. Idempotent: repeat the call until `groups_needing` is
         /// 0. Needs admin.
         /// - Parameters:
-        ///   - nodeID: The node's ID. Required.
+        ///   - nodeID: The node's ID.
         ///   - undo: True to end the drain.
         ///   - options: The deadline and token of this call.
         /// - Returns: The number of Raft groups that would have no leader or no quorum if the node stopped now. The
@@ -1894,7 +1892,7 @@ extension CaseClient {
         /// ReadmitNode. Three nodes must remain, and all of them must be up. Idempotent: repeat the call
         /// until `removed` is true. Needs admin.
         /// - Parameters:
-        ///   - node: The node's ID, its host name, the first label of that name, or one of its addresses. Required.
+        ///   - node: The node's ID, its host name, the first label of that name, or one of its addresses.
         ///   - watchOnly: Makes the call fail, instead of beginning again, if the decommission was cancelled.
         ///   - options: The deadline and token of this call.
         @discardableResult
@@ -1909,7 +1907,7 @@ extension CaseClient {
         /// Lets an empty node join under a decommissioned name, or cancels a decommission that is under
         /// way. Idempotent. Needs admin.
         /// - Parameters:
-        ///   - node: The node, named as in DecommissionRequest. Required.
+        ///   - node: The node, named as in DecommissionRequest.
         ///   - options: The deadline and token of this call.
         @discardableResult
         public func readmitNode(
@@ -1929,13 +1927,13 @@ extension CaseClient {
             try await client.read(ClusterMethods.load, .init(), options)
         }
 
-        /// Confirms or rejects a forward jump of this node's clock; see ClockStep. On confirmation,
+        /// Confirms or rejects a forward jump of this node's clock; see `ClockJump`. On confirmation,
         /// cluster time jumps immediately and all timers due by then fire. This cannot be undone. Needs
         /// admin.
         /// - Parameters:
         ///   - confirm: True to confirm that the machine's clock is correct, false to reject the jump.
-        ///   - aheadMs: The value of `ClockStep.ahead_ms` that the admin saw. It prevents the decision from applying to
-        ///     a different clock jump. Required.
+        ///   - aheadMs: The value of `ClockJump.ahead_ms` that the admin saw. It prevents the decision from applying to
+        ///     a different clock jump.
         ///   - options: The deadline and token of this call.
         /// - Returns: The cluster time after the decision.
         @discardableResult
@@ -1947,10 +1945,10 @@ extension CaseClient {
             try await client.write(ClusterMethods.confirmClock, .with { $0.confirm = confirm; $0.aheadMs = aheadMs }, options).time
         }
 
-        /// Raises the cluster version if all nodes respond and support it. Older binaries cannot start
-        /// afterwards. Needs admin.
+        /// Makes the cluster follow a newer version of formats and rules, if all nodes respond and support
+        /// it. Older programs cannot start afterwards. Needs admin.
         /// - Parameters:
-        ///   - version: The new cluster version. It must not be lower than the current one.
+        ///   - version: The new version. It must not be lower than `StatusResponse.cluster_version`.
         ///   - options: The idempotency key, deadline and token of this call.
         public func upgrade(
             to version: UInt32,
@@ -1998,9 +1996,10 @@ extension CaseClient {
             try await client.read(HelpCenterMethods.search, .with { $0.query = query; $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
         }
 
-        /// Returns one public article with its text, or none if the ID is unknown or an internal article's.
+        /// Returns one public article with its text, or none if the slug is unknown or an internal
+        /// article's.
         /// - Parameters:
-        ///   - slug: The article's ID.
+        ///   - slug: The article's slug.
         ///   - options: The deadline and token of this call.
         public func read(
             _ slug: String,
@@ -2024,13 +2023,14 @@ extension CaseClient {
     /// The calls of the service `Intake`.
     public var intake: Intake { Intake(client: self) }
 
-    /// Accepts incoming mails, chats and calls. Requires the role intake, supervisor or admin.
+    /// Accepts incoming emails, chats and calls. Requires the role intake, supervisor or admin.
     /// Duplicates are detected by Message-ID, chat ID or call ID, however they arrive, and return the
     /// original result.
     public struct Intake: Sendable {
         let client: CaseClient
 
-        /// Lists the mails refused in the last 30 days, newest first. For supervisors and admins.
+        /// Lists the emails that were rejected in the last 30 days, newest first. For supervisors and
+        /// admins.
         /// - Parameters:
         ///   - pageSize: The most emails on the page, from 1 to 500. The default is 100.
         ///   - pageToken: The `next_page_token` of the previous page.
@@ -2043,12 +2043,13 @@ extension CaseClient {
             try await client.read(IntakeMethods.listRejected, .with { $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
         }
 
-        /// Lists the mails refused in the last 30 days, newest first. For supervisors and admins.
+        /// Lists the emails that were rejected in the last 30 days, newest first. For supervisors and
+        /// admins.
         ///
         /// The sequence reads one page after the other, as it is iterated.
         /// - Parameters:
         ///   - options: The deadline and token of each call.
-        /// - Returns: The mails, newest first.
+        /// - Returns: The emails, newest first.
         public func rejected(
             options: CaseCallOptions = CaseCallOptions()
         ) -> PagedList<RejectedEmail> {
@@ -2102,7 +2103,7 @@ extension CaseClient {
 
         /// Reads an article, or one of its earlier versions.
         /// - Parameters:
-        ///   - slug: The article's name. Required.
+        ///   - slug: The article's slug.
         ///   - version: The version to read, or 0 for the current one. The 20 versions before the current one are kept.
         ///   - options: The deadline and token of this call.
         public func get(
@@ -2130,7 +2131,7 @@ extension CaseClient {
 
         /// Lists the versions of an article that can be read, without their texts and example questions.
         /// - Parameters:
-        ///   - slug: The article's name. Required.
+        ///   - slug: The article's slug.
         ///   - pageSize: The most versions on the page, from 1 to 500. The default is 100.
         ///   - pageToken: The `next_page_token` of the previous page.
         ///   - options: The deadline and token of this call.
@@ -2161,7 +2162,7 @@ extension CaseClient {
         /// Adds an example question to an article, unless the article has it already.
         /// - Parameters:
         ///   - question: The question. Erasing a customer does not change articles, so it must hold no personal data.
-        ///   - slug: The article's name. Required.
+        ///   - slug: The article's slug.
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: The article's version after the change.
         @discardableResult
@@ -2175,7 +2176,7 @@ extension CaseClient {
 
         /// Permanently removes an article with all its versions. Requires a supervisor or an admin.
         /// - Parameters:
-        ///   - name: The item's name: a mailbox's is its address, and a token's its ID.
+        ///   - name: The item's name: a mailbox's is its address, an article's its slug, and a token's its ID.
         ///   - options: The idempotency key, deadline and token of this call.
         public func remove(
             _ name: String,
@@ -2190,18 +2191,19 @@ extension CaseClient {
     /// The calls of the service `Visitors`.
     public var visitors: Visitors { Visitors(client: self) }
 
-    /// Begins and continues a visitor's conversation. Only `Send` and `End` need a token.
+    /// Starts and continues a visitor's conversation, for a chat client or a form of your own. Only
+    /// `Send` and `End` need a token.
     ///
-    /// A call above a limit is refused with `visitor-limit`. The error's field names the setting
-    /// (`visitor-cases`, `widget-cases`, `suspended-cases` or `visitor-lines`), and `retry_after_ms`
-    /// says when to try again. A repeated call is counted once.
+    /// A call above a limit is refused with `visitor-limit`, and the header `Retry-After` says when to
+    /// try again. The error names the setting: `visitor-cases`, `widget-cases`, `suspended-cases` or
+    /// `visitor-lines`. A repeated call is counted once.
     public struct Visitors: Sendable {
         let client: CaseClient
 
-        /// Returns the public facts of a widget. Refused as `not-found` for an unknown name.
+        /// Returns the public details of a widget. Refused as `not-found` for an unknown name.
         /// - Parameters:
-        ///   - widget: The widget's name. Required.
-        ///   - identity: A JWT to verify, as in `StartRequest`. May be empty.
+        ///   - widget: The widget's name.
+        ///   - identity: A JWT to verify, as in `StartRequest`.
         ///   - options: The deadline and token of this call.
         public func describe(
             widget: String,
@@ -2234,10 +2236,11 @@ extension CaseClient {
             try await client.command(VisitorsMethods.start, request, options)
         }
 
-        /// Adds a line to the chat of the call's token. If that case is closed, the line goes to its
-        /// follow-up, which the first such line creates. Refused as `not-found` once the access has ended.
+        /// Adds a message to the chat of the call's token. If that case is closed, the message goes to its
+        /// follow-up, which the first such message creates. Refused as `not-found` once the access has
+        /// ended.
         /// - Parameters:
-        ///   - text: The line, at most `WidgetInfo.line_bytes_max` bytes. Required unless there are files.
+        ///   - text: The message, at most `WidgetInfo.message_bytes_max` bytes. Required unless there are attachments.
         ///   - attachments: The tokens that Cases.UploadAttachment returned for the chat's case.
         ///   - options: The idempotency key, deadline and token of this call.
         @discardableResult

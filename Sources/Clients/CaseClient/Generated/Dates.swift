@@ -21,46 +21,46 @@ extension Case {
         set { updatedAtMs = newValue.milliseconds }
     }
 
-    /// The time at which the current solution was proposed, or 0 if there is none.
+    /// The time at which the case was resolved. Null if it was not, or has been reopened.
     public var resolvedAt: Date? {
         get { Date?(milliseconds: resolvedAtMs) }
         set { resolvedAtMs = newValue.milliseconds }
     }
 
-    /// The time of the next automatic action, or 0 if none is scheduled. Depending on the status, the
-    /// action closes the case, resumes it, withdraws its offer to an agent, or stops waiting for a
+    /// The time of the next automatic action, or null if none is scheduled. Depending on the status,
+    /// the action closes the case, resumes it, withdraws its offer to an agent, or stops waiting for a
     /// reply.
     public var nextTimerAt: Date? {
         get { Date?(milliseconds: nextTimerAtMs) }
         set { nextTimerAtMs = newValue.milliseconds }
     }
 
-    /// The time at which the case was closed, or 0.
+    /// The time at which the case was closed, or null.
     public var closedAt: Date? {
         get { Date?(milliseconds: closedAtMs) }
         set { closedAtMs = newValue.milliseconds }
     }
 
-    /// The time at which the case was archived, or 0.
+    /// The time at which the case was archived, or null.
     public var archivedAt: Date? {
         get { Date?(milliseconds: archivedAtMs) }
         set { archivedAtMs = newValue.milliseconds }
     }
 
-    /// When staff first wrote to the requester; 0 if not yet.
+    /// The time of the first response to the customer. Null if there is none yet.
     public var firstResponseAt: Date? {
         get { Date?(milliseconds: firstResponseAtMs) }
         set { firstResponseAtMs = newValue.milliseconds }
     }
 
-    /// The service-level deadline for the next reply. 0 if the customer awaits no reply or no service
-    /// level applies. Staff only.
+    /// The SLA deadline of the next response. Null if the customer awaits none, or no SLA target
+    /// applies. Staff only.
     public var responseDueAt: Date? {
         get { Date?(milliseconds: responseDueAtMs) }
         set { responseDueAtMs = newValue.milliseconds }
     }
 
-    /// The service-level deadline for a solution. 0 if there is none, or while the case is parked or
+    /// The SLA deadline of the resolution. Null if there is none, or while the case is parked or
     /// pending. Staff only.
     public var resolutionDueAt: Date? {
         get { Date?(milliseconds: resolutionDueAtMs) }
@@ -105,13 +105,13 @@ extension PhoneCall {
         set { startedAtMs = newValue.milliseconds }
     }
 
-    /// The time of the first answer, or 0.
+    /// The time of the first answer, or null.
     public var answeredAt: Date? {
         get { Date?(milliseconds: answeredAtMs) }
         set { answeredAtMs = newValue.milliseconds }
     }
 
-    /// The time of the hangup. 0 if none was reported, also if the call has timed out.
+    /// The time of the hangup. Null if none was reported, also if the call has timed out.
     public var endedAt: Date? {
         get { Date?(milliseconds: endedAtMs) }
         set { endedAtMs = newValue.milliseconds }
@@ -157,13 +157,13 @@ extension Delivery {
 }
 
 extension Entry {
-    /// The time of the entry, by the shard's clock.
+    /// The time of the entry.
     public var createdAt: Date {
         get { Date(milliseconds: createdAtMs) }
         set { createdAtMs = newValue.milliseconds }
     }
 
-    /// The time at which an email reached the mailbox, in milliseconds since 1970. 0 if unknown.
+    /// The time at which an email reached the mailbox. Null if unknown.
     public var arrivedAt: Date? {
         get { Date?(milliseconds: arrivedAtMs) }
         set { arrivedAtMs = newValue.milliseconds }
@@ -171,7 +171,7 @@ extension Entry {
 }
 
 extension ChatMessage {
-    /// The time of the line.
+    /// The time of the message.
     public var createdAt: Date {
         get { Date(milliseconds: createdAtMs) }
         set { createdAtMs = newValue.milliseconds }
@@ -179,7 +179,7 @@ extension ChatMessage {
 }
 
 extension Receipt {
-    /// The time of the command, by the shard's clock.
+    /// The time of the change.
     public var createdAt: Date {
         get { Date(milliseconds: createdAtMs) }
         set { createdAtMs = newValue.milliseconds }
@@ -193,12 +193,13 @@ extension BackupStatus {
         set { requestedAtMs = newValue.milliseconds }
     }
 
-    /// The earliest and the latest time that can be restored.
+    /// The earliest time that can be restored.
     public var restorableFrom: Date? {
         get { Date?(milliseconds: restorableFromMs) }
         set { restorableFromMs = newValue.milliseconds }
     }
 
+    /// The latest time that can be restored.
     public var restorableUntil: Date? {
         get { Date?(milliseconds: restorableUntilMs) }
         set { restorableUntilMs = newValue.milliseconds }
@@ -217,12 +218,13 @@ extension BackupStatus {
         set { verifiedAtMs = newValue.milliseconds }
     }
 
-    /// Some times between these two can't be restored, because the target was away for too long.
+    /// The start of a period that can't be restored, because the target was away for too long.
     public var gapFrom: Date? {
         get { Date?(milliseconds: gapFromMs) }
         set { gapFromMs = newValue.milliseconds }
     }
 
+    /// The end of that period.
     public var gapUntil: Date? {
         get { Date?(milliseconds: gapUntilMs) }
         set { gapUntilMs = newValue.milliseconds }
@@ -236,8 +238,8 @@ extension BackupStatus {
 }
 
 extension OpenResponse {
-    /// The point in time that was restored. Changes from this time on may be missing. 0 if the cluster
-    /// was never restored.
+    /// The point in time that was restored. Changes from this time on may be missing. Null if the
+    /// cluster was never restored.
     public var restoredTo: Date? {
         get { Date?(milliseconds: restoredToMs) }
         set { restoredToMs = newValue.milliseconds }
@@ -245,7 +247,7 @@ extension OpenResponse {
 }
 
 extension User {
-    /// The time at which available last changed, or 0 if never. Output only.
+    /// The time at which available last changed, or null if never.
     public var availabilitySetAt: Date? {
         get { Date?(milliseconds: availabilitySetAtMs) }
         set { availabilitySetAtMs = newValue.milliseconds }
@@ -268,7 +270,7 @@ extension AuditEvent {
 }
 
 extension Widget {
-    /// The time at which the signing key was made, or 0 if there is none. Output only.
+    /// The time at which the signing key was made, or null if there is none.
     public var keyCreatedAt: Date? {
         get { Date?(milliseconds: keyCreatedAtMs) }
         set { keyCreatedAtMs = newValue.milliseconds }
@@ -292,7 +294,7 @@ extension QueueBacklog {
 }
 
 extension IssueTokenResponse {
-    /// The expiry time, or 0 if the token never expires.
+    /// The expiry time, or null if the token never expires.
     public var expiresAt: Date? {
         get { Date?(milliseconds: expiresAtMs) }
         set { expiresAtMs = newValue.milliseconds }
@@ -323,7 +325,7 @@ extension Token {
         set { createdAtMs = newValue.milliseconds }
     }
 
-    /// The expiry time, or 0 if the token never expires.
+    /// The expiry time, or null if the token never expires.
     public var expiresAt: Date? {
         get { Date?(milliseconds: expiresAtMs) }
         set { expiresAtMs = newValue.milliseconds }
@@ -331,7 +333,7 @@ extension Token {
 }
 
 extension Mailbox {
-    /// The time at which the mailbox was first connected, in milliseconds since 1970. Output only.
+    /// The time at which the mailbox was first connected.
     public var connectedAt: Date? {
         get { Date?(milliseconds: connectedAtMs) }
         set { connectedAtMs = newValue.milliseconds }
@@ -400,7 +402,7 @@ extension ListCustomersRequest {
 }
 
 extension Webhook {
-    /// The time at which the secret was last replaced, or 0. Read only.
+    /// The time at which the secret was last replaced, or null.
     public var secretRenewedAt: Date? {
         get { Date?(milliseconds: secretRenewedAtMs) }
         set { secretRenewedAtMs = newValue.milliseconds }
@@ -430,7 +432,7 @@ extension CountedCase {
 }
 
 extension SearchResponse {
-    /// The search has covered the cases created at or after this time. Unset on the last page.
+    /// The search has covered the cases created at or after this time. Null on the last page.
     public var searchedSince: Date? {
         get { Date?(milliseconds: searchedSinceMs) }
         set { searchedSinceMs = newValue.milliseconds }
@@ -444,7 +446,7 @@ extension SearchResponse {
 }
 
 extension SendLaterAction {
-    /// The time at which the reply is sent: in the future, and at most 90 days from now. Required.
+    /// The time at which the reply is sent: in the future, and at most 90 days from now.
     public var sendAt: Date {
         get { Date(milliseconds: sendAtMs) }
         set { sendAtMs = newValue.milliseconds }
@@ -499,7 +501,7 @@ extension GroupStatus {
         set { timeMs = newValue.milliseconds }
     }
 
-    /// The time at which the group's next timer is due, or 0 if there is none.
+    /// The time at which the group's next timer is due, or null if there is none.
     public var nextDueAt: Date? {
         get { Date?(milliseconds: nextDueAtMs) }
         set { nextDueAtMs = newValue.milliseconds }
@@ -537,7 +539,7 @@ extension ArchiveRun {
 }
 
 extension RejectedEmail {
-    /// The arrival time, in milliseconds since 1970.
+    /// The arrival time.
     public var createdAt: Date {
         get { Date(milliseconds: createdAtMs) }
         set { createdAtMs = newValue.milliseconds }
@@ -545,7 +547,7 @@ extension RejectedEmail {
 }
 
 extension Article {
-    /// The time at which this version was written. Output only.
+    /// The time at which this version was written.
     public var updatedAt: Date {
         get { Date(milliseconds: updatedAtMs) }
         set { updatedAtMs = newValue.milliseconds }
@@ -553,7 +555,7 @@ extension Article {
 }
 
 extension WidgetInfo {
-    /// The next opening time while the queue is closed, otherwise 0.
+    /// The next opening time while the queue is closed, otherwise null.
     public var opensAt: Date? {
         get { Date?(milliseconds: opensAtMs) }
         set { opensAtMs = newValue.milliseconds }

@@ -4,6 +4,7 @@ import Primitives
 
 /// An empty name asks about the server as a whole.
 package struct HealthCheckRequest: Hashable, Sendable, CallMessage {
+    /// A service's full name. Leave it out for the whole node.
     package var service: String = ""
 
     package init() {}
@@ -19,13 +20,17 @@ package struct HealthCheckRequest: Hashable, Sendable, CallMessage {
     package static var fieldNames: KeyValuePairs<UInt64, String> { [1: "service"] }
 }
 
+/// The health of a node or of one service.
 package struct HealthCheckResponse: Hashable, Sendable, CallMessage {
+    /// Whether a node or service takes calls.
     package enum ServingStatus: UInt8, ProtoEnumeration {
         package typealias RawValue = UInt8
 
+        /// It takes calls.
         case serving = 1
+        /// It is starting, stopping or not ready.
         case notServing = 2
-        /// Answered by Watch only; Check answers NOT_FOUND instead.
+        /// There is no such service. Only a gRPC watch gets this value.
         case serviceUnknown = 3
 
         package var label: String {
@@ -37,6 +42,7 @@ package struct HealthCheckResponse: Hashable, Sendable, CallMessage {
         }
     }
 
+    /// Whether calls are served.
     package var status: HealthCheckResponse.ServingStatus?
 
     package init() {}

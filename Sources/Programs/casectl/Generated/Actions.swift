@@ -197,9 +197,9 @@ struct AssignVerb: CaseVerb, TextCommand {
         abstract: "Assign a case to an agent.",
         discussion: "A supervisor offers an unassigned case to an available agent. On a case that has an assignee, this is a `reassign`. For an agent it is always a `transfer_to_agent`."
     )
-    static let textHelp = "The reason. May be empty."
+    static let textHelp = "The reason."
     static let isTextRequired = false
-    @Option(name: .customLong("to"), help: .init("The agent's name in the directory.", valueName: "agent"))
+    @Option(name: .customLong("to"), help: .init("The agent's user name.", valueName: "agent"))
     var agent: String
     @OptionGroup var target: VerbOptions
     @OptionGroup var text: TextOptions<Self>
@@ -224,7 +224,7 @@ struct DeclineVerb: CaseVerb, TextCommand {
         commandName: "decline",
         abstract: "Give back a case that was offered to you."
     )
-    static let textHelp = "The reason. May be empty."
+    static let textHelp = "The reason."
     static let isTextRequired = false
     @OptionGroup var target: VerbOptions
     @OptionGroup var text: TextOptions<Self>
@@ -247,7 +247,7 @@ extension EscalateVerb: TextCommand {
         abstract: "Escalate a case to a queue, a team or a supervisor.",
         discussion: "EXAMPLES\n  casectl case escalate ID --to-team second-line \"Needs a refund\"\n  casectl case escalate ID --to-supervisor Threat --summary -"
     )
-    static let textHelp = "The reason. May be empty."
+    static let textHelp = "The reason."
     static let isTextRequired = false
 }
 
@@ -255,11 +255,11 @@ struct TransferToQueueVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "transfer-to-queue",
         abstract: "Transfer a case to another queue, with the status new.",
-        discussion: "`undo-transfer` can undo the transfer within ten minutes, unless work on the case has begun."
+        discussion: "`undo_transfer` can undo the transfer within ten minutes, unless work on the case has begun."
     )
-    static let textHelp = "The reason. May be empty."
+    static let textHelp = "The reason."
     static let isTextRequired = false
-    @Option(name: .customLong("to"), help: .init("The queue's name in the directory.", valueName: "queue"))
+    @Option(name: .customLong("to"), help: .init("The queue's name.", valueName: "queue"))
     var queue: String
     @OptionGroup var target: VerbOptions
     @OptionGroup var text: TextOptions<Self>
@@ -273,9 +273,9 @@ struct TransferToAgentVerb: CaseVerb, TextCommand {
         commandName: "transfer-to-agent",
         abstract: "Transfer a case to another agent."
     )
-    static let textHelp = "The reason. May be empty."
+    static let textHelp = "The reason."
     static let isTextRequired = false
-    @Option(name: .customLong("to"), help: .init("The agent's name in the directory.", valueName: "agent"))
+    @Option(name: .customLong("to"), help: .init("The agent's user name.", valueName: "agent"))
     var agent: String
     @OptionGroup var target: VerbOptions
     @OptionGroup var text: TextOptions<Self>
@@ -290,9 +290,9 @@ struct ReassignVerb: CaseVerb, TextCommand {
         abstract: "As a supervisor, assign a case to any agent, even above their case limit.",
         discussion: "A resolved case stays resolved."
     )
-    static let textHelp = "The reason. May be empty."
+    static let textHelp = "The reason."
     static let isTextRequired = false
-    @Option(name: .customLong("to"), help: .init("The agent's name in the directory.", valueName: "agent"))
+    @Option(name: .customLong("to"), help: .init("The agent's user name.", valueName: "agent"))
     var agent: String
     @OptionGroup var target: VerbOptions
     @OptionGroup var text: TextOptions<Self>
@@ -330,7 +330,7 @@ struct ParkVerb: CaseVerb, TextCommand {
         abstract: "Put a case on hold for an internal reason.",
         discussion: "EXAMPLES\n  casectl case park ID \"Asked the lab\" --until 2h\n  casectl case park ID \"Part on order\" --until 2030-03-01"
     )
-    static let textHelp = "The reason. May be empty."
+    static let textHelp = "The reason."
     static let isTextRequired = false
     @Option(name: .customLong("until"), help: .init("The time at which the case resumes by itself. Write 2030-01-31, '2030-01-31 08:00', or a duration such as 2h.", valueName: "until"))
     var until: String?
@@ -346,9 +346,9 @@ struct WaitOnThirdPartyVerb: CaseVerb, TextCommand {
         commandName: "wait-on-third-party",
         abstract: "Wait for a third party."
     )
-    static let textHelp = "The reason for waiting. Shown to staff only."
+    static let textHelp = "The reason for waiting. Staff only."
     static let isTextRequired = false
-    @Option(name: .customLong("party"), help: .init("Identifies the external party, by address if one is known.", valueName: "party"))
+    @Option(name: .customLong("party"), help: .init("Identifies the third party, by address if one is known.", valueName: "party"))
     var party: String
     @OptionGroup var target: VerbOptions
     @OptionGroup var text: TextOptions<Self>
@@ -376,7 +376,7 @@ struct ResolveVerb: CaseVerb, TextCommand {
     )
     static let textHelp = "The message to the customer. It is required if the customer has had no reply yet, in writing or by phone. It is also required if their last message rejected a solution."
     static let isTextRequired = false
-    @Option(name: .customLong("note"), help: .init("The resolution note, for staff. Optional. Use - for standard input.", valueName: "note"))
+    @Option(name: .customLong("note"), help: .init("The resolution note, for staff. Use - for standard input.", valueName: "note"))
     var note: String = ""
     @OptionGroup var attached: AttachmentOptions
     var files: [String] { attached.paths }
@@ -421,7 +421,7 @@ struct RejectSolutionVerb: CaseVerb, TextCommand {
         commandName: "reject-solution",
         abstract: "As the customer, reject the solution; the case opens again."
     )
-    static let textHelp = "The reason. May be empty."
+    static let textHelp = "The reason."
     static let isTextRequired = false
     @OptionGroup var target: VerbOptions
     @OptionGroup var text: TextOptions<Self>
@@ -446,7 +446,7 @@ struct ReopenVerb: CaseVerb, TextCommand {
         commandName: "reopen",
         abstract: "Reopen a resolved case; it returns to its assignee."
     )
-    static let textHelp = "The reason. May be empty."
+    static let textHelp = "The reason."
     static let isTextRequired = false
     @OptionGroup var target: VerbOptions
     @OptionGroup var text: TextOptions<Self>
@@ -486,7 +486,7 @@ extension DeleteVerb: TextCommand {
         abstract: "Move a case to the trash.",
         discussion: "Only supervisors see the trash. They can restore the case for 30 days, after which it is erased. Agents may delete their own cases and cases on which work has not begun. Supervisors may delete any case."
     )
-    static let textHelp = "The reason. May be empty."
+    static let textHelp = "The reason."
     static let isTextRequired = false
 }
 
@@ -520,7 +520,7 @@ extension EraseVerb: TextCommand {
         abstract: "As a supervisor, permanently erase a case's contents and customer data.",
         discussion: "The audit trail and the statistics are kept. Running nodes erase the contents within a minute; a node that is down does so when it returns. If a message was split off into another case, erase that case too. The reason is kept: leave names out."
     )
-    static let textHelp = "The reason. May be empty."
+    static let textHelp = "The reason."
     static let isTextRequired = false
 }
 
@@ -528,7 +528,7 @@ extension RedactVerb {
     static let configuration = CommandConfiguration(
         commandName: "redact",
         abstract: "As a supervisor, permanently remove one message or attachment, or chosen words.",
-        discussion: "With a message go its raw email and a title that came from it, and an unsent email is not sent. Words are overwritten with X in every text of the case and of the cases merged with it, also in quotations, and the raw emails that hold them go. The audit trail is kept. A follow-up, and a case that was split off, are not changed.\n\nEXAMPLES\n  casectl case redact ID --entry 4\n  casectl case redact ID --entry 4 --attachment 1\n  casectl case redact ID --words - < words.txt"
+        discussion: "With a message go its original email and a title that came from it, and an unsent email is not sent. Words are overwritten with X in every text of the case and of the cases merged with it, also in quotations, and the original emails that hold them go. The audit trail is kept. A follow-up, and a case that was split off, are not changed.\n\nEXAMPLES\n  casectl case redact ID --entry 4\n  casectl case redact ID --entry 4 --attachment 1\n  casectl case redact ID --words - < words.txt"
     )
 }
 
@@ -579,7 +579,7 @@ struct MarkSenderVerb: CaseVerb {
     static let configuration = CommandConfiguration(
         commandName: "mark-sender",
         abstract: "Set the role of another sender in a case.",
-        discussion: "Email from a `customer` (the customer at another address) or a `participant` can change the case's status. Participants also get a copy of each reply. Email from a `machine` is stored as notes. `other` clears the role. The role applies to the case and its follow-ups, and gives no access."
+        discussion: "Email from a `customer` (the customer at another address) or a `participant` can change the case's status. Participants also get a copy of each reply. Email from a `automated` is stored as notes. `other` clears the role. The role applies to the case and its follow-ups, and gives no access."
     )
     @Option(name: .customLong("email"), help: .init("The address, without a display name.", valueName: "email"))
     var email: String
@@ -628,11 +628,11 @@ struct UndoMergeVerb: CaseVerb {
 struct ReviewVerb: CaseVerb {
     static let configuration = CommandConfiguration(
         commandName: "review",
-        abstract: "As a reviewer or supervisor, rate a case and add remarks. The customer sees neither."
+        abstract: "As a reviewer or supervisor, rate a case and add a comment. The customer sees neither."
     )
     @Option(name: .customLong("rating"), help: .init("1 (poor) to 5 (excellent).", valueName: "rating"))
     var rating: UInt32
-    @Option(name: .customLong("comment"), help: .init("At most 4,096 bytes; may be empty. Use - for standard input.", valueName: "comment"))
+    @Option(name: .customLong("comment"), help: .init("The reviewer's comment. Use - for standard input.", valueName: "comment"))
     var comment: String = ""
     @OptionGroup var target: VerbOptions
     func action() throws -> CaseOperation {
