@@ -20,7 +20,7 @@ struct BenchOptions: ParsableArguments {
     @Option(help: "Cases to work on.")
     var cases: Int = 1_000
 
-    @Option(help: "Bytes of a comment.")
+    @Option(help: "Bytes of a reply.")
     var payload: Int = 256
 
     @Option(help: "Chooses the cases; the same seed chooses the same ones.")
@@ -33,7 +33,7 @@ struct BenchOptions: ParsableArguments {
     /// distort the measurements.
     private static let inFlightMax = 10_000
     /// The allowed payload sizes in bytes. The minimum leaves space for the header that identifies
-    /// each comment. The maximum is the protocol's limit.
+    /// each reply. The maximum is the protocol's limit.
     private static let payloadRange = 64...262_144
 
     func validate() throws {

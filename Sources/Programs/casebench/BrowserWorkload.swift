@@ -89,8 +89,8 @@ struct BrowserWorkload: Workload {
         return audit
     }
 
-    /// A worker that adds a comment to its own case once a second. It first waits for its previous
-    /// comment to reach the browsers.
+    /// A worker that adds a reply to its own case once a second. It first waits for its previous
+    /// reply to reach the browsers.
     struct Worker: LoadWorker {
         let screens: SimulatedBrowsers
         let client: CaseClient

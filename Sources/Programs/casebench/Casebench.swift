@@ -45,8 +45,8 @@ struct Casebench: AsyncParsableCommand {
 
 struct ReplyLoad: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "comment",
-        abstract: "Comments on existing cases."
+        commandName: "reply",
+        abstract: "Replies to existing cases."
     )
 
     @OptionGroup var options: BenchOptions
@@ -72,7 +72,7 @@ struct ReplyLoad: AsyncParsableCommand {
 struct LifecycleLoad: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "lifecycle",
-        abstract: "Full case lifecycles: create, take, comment, propose, accept."
+        abstract: "Full case lifecycles: create, assign, reply, resolve, accept."
     )
 
     @OptionGroup var options: BenchOptions
@@ -107,7 +107,7 @@ struct ReadLoad: AsyncParsableCommand {
 struct DeskLoad: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "desk",
-        abstract: "Lists and counts, as agents' desks ask for them, in a centre with many cases."
+        abstract: "Lists and counts, as agents' desks ask for them, in a help desk with many cases."
     )
 
     @OptionGroup var options: BenchOptions

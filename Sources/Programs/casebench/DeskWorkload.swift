@@ -10,7 +10,7 @@ struct DeskWorkload: Workload {
 
     let stage: BenchDirectory
     let queues: [String]
-    /// The open cases to which worker 0 adds comments.
+    /// The open cases to which worker 0 adds replies.
     let open: [AssignedCase]
     let waiting: Int
     let seed: UInt64
@@ -19,7 +19,7 @@ struct DeskWorkload: Workload {
     private static let queueCount = 10
     /// The number of cases created concurrently.
     private static let creationsInFlight = 64
-    /// The pause between comments. It gives about 40 comments per second, as in a busy help desk.
+    /// The pause between replies. It gives about 40 replies per second, as in a busy help desk.
     static let writePause = Duration.milliseconds(25)
     /// The number of cases created between two progress messages.
     private static let batch = 20_000
@@ -107,7 +107,7 @@ struct DeskWorkload: Workload {
         return audit
     }
 
-    /// Requests one list after another, as an agent would. Worker 0 writes comments instead.
+    /// Requests one list after another, as an agent would. Worker 0 writes replies instead.
     struct Worker: LoadWorker {
         let workload: DeskWorkload
         let index: Int

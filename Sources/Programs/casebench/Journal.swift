@@ -1,19 +1,19 @@
 import Primitives
 
-/// Records the outcome of each comment that a benchmark worker sent.
+/// Records the outcome of each reply that a benchmark worker sent.
 struct Journal: Sendable {
-    /// One sent comment and its outcome.
+    /// One sent reply and its outcome.
     struct Line: Sendable, Hashable {
         let caseID: CaseID
         let marker: Marker
         let outcome: Outcome
     }
 
-    /// The outcome of sending a comment, as seen by the benchmark worker.
+    /// The outcome of sending a reply, as seen by the benchmark worker.
     enum Outcome: Sendable, Hashable {
         /// The cluster acknowledged the text. `version` is the case's version after the write.
         case acknowledged(version: UInt64)
-        /// The comment may or may not have been stored.
+        /// The reply may or may not have been stored.
         case unknown
         /// The cluster refused the text, so it must not be stored.
         case refused
@@ -26,11 +26,11 @@ struct Journal: Sendable {
     }
 }
 
-/// Compares the stored comments with the comments that the benchmark sent.
+/// Compares the stored replies with the replies that the benchmark sent.
 ///
-/// An acknowledged comment must be stored exactly once, unaltered, at the case version given in its
-/// acknowledgement. A comment with an unknown outcome may be stored at most once. No other comment
-/// of this run may be stored, including refused ones. Each worker's comments must be in the order
+/// An acknowledged reply must be stored exactly once, unaltered, at the case version given in its
+/// acknowledgement. A reply with an unknown outcome may be stored at most once. No other reply
+/// of this run may be stored, including refused ones. Each worker's replies must be in the order
 /// in which they were sent.
 struct Audit: Sendable, Equatable {
     private(set) var cases = 0
@@ -51,15 +51,15 @@ struct Audit: Sendable, Equatable {
 
     var isClean: Bool { lost + repeated + misordered + altered + unexpected == 0 }
 
-    /// A comment that was read back from the cluster.
+    /// A reply that was read back from the cluster.
     struct Stored: Sendable {
         let number: UInt64
         let version: UInt64
         let text: String
     }
 
-    /// Compares one case's stored comments with the sent ones. `lines` records every comment sent
-    /// to the case, with each worker's comments in the order sent.
+    /// Compares one case's stored replies with the sent ones. `lines` records every reply sent
+    /// to the case, with each worker's replies in the order sent.
     mutating func check(
         _ caseID: CaseID,
         stored: [Stored],

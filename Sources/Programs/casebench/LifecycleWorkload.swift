@@ -83,7 +83,7 @@ struct LifecycleWorkload: Workload {
                 meter.rounds += 1
             } catch {
                 // Ignore the error: `meter` has counted it, and `journal` has recorded any failed
-                // comment.
+                // reply.
                 return
             }
         }

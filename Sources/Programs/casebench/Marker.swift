@@ -1,4 +1,4 @@
-/// Identifies a comment by run, worker and sequence number. The comment's text can be regenerated
+/// Identifies a reply by run, worker and sequence number. The reply's text can be regenerated
 /// from its marker for comparison.
 struct Marker: Hashable, Sendable {
     let run: String
@@ -8,7 +8,7 @@ struct Marker: Hashable, Sendable {
     private static let letters = 26
     private static let alphabets = String(repeating: "abcdefghijklmnopqrstuvwxyz", count: 40)
 
-    /// Returns the comment's text: a header padded to exactly `bytes` bytes. A longer header is not
+    /// Returns the reply's text: a header padded to exactly `bytes` bytes. A longer header is not
     /// truncated.
     func text(bytes: Int) -> String {
         let head = "casebench \(run) \(worker) \(sequence) "

@@ -1,9 +1,9 @@
 import CaseClient
 import Primitives
 
-/// Adds comments to existing cases. A comment is the smallest durable command.
+/// Adds replies to existing cases. A reply is the smallest durable command.
 struct ReplyWorkload: Workload {
-    static let name = "comment"
+    static let name = "reply"
 
     let stage: BenchDirectory
     let cases: [AssignedCase]
@@ -30,7 +30,7 @@ struct ReplyWorkload: Workload {
         )
     }
 
-    /// A worker that picks a random case and adds a comment as the case's assignee.
+    /// A worker that picks a random case and adds a reply as the case's assignee.
     struct Worker: LoadWorker {
         let load: ReplyWorkload
         let index: Int

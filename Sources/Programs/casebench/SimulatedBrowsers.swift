@@ -5,7 +5,7 @@ import Synchronization
 
 /// Simulates the event streams of open browsers and tracks which changes they have received.
 ///
-/// Each change is a comment that begins with the marker `~<caller>.<number>.`. The marker can be
+/// Each change is a reply that begins with the marker `~<caller>.<number>.`. The marker can be
 /// found in the stream without parsing the surrounding HTML.
 final class SimulatedBrowsers: Sendable {
     /// How long to wait for a change to reach all browsers.
@@ -101,7 +101,7 @@ final class SimulatedBrowsers: Sendable {
 }
 
 /// A simulated browser connection to the web UI. It signs in, opens the event stream and scans it
-/// for the benchmark's comments.
+/// for the benchmark's replies.
 private final class Browser: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
     typealias OutboundOut = ByteBuffer

@@ -15,14 +15,14 @@ import Testing
             try await body(office, node)
             let ann = try await node.add("ann", .requester)
             let id = try await node.call("Cases/Create", ["message": "Hello"], as: ann)["id"]
-            try await node.call("Cases/Execute", comment(long, on: id), as: office.sam)
+            try await node.call("Cases/Execute", reply(long, on: id), as: office.sam)
             let form = ["email": "bo@kund.example", "message": "Hello"]
             check(try await node.post("/form/shop", form, from: "192.0.2.7").status, is: 303)
         }
     }
 
-    private func comment(_ text: String, on id: JSON) -> JSON {
-        ["case_id": id, "comment": ["text": .string(text)]]
+    private func reply(_ text: String, on id: JSON) -> JSON {
+        ["case_id": id, "reply": ["text": .string(text)]]
     }
 
     /// Repeats a call until the budget refuses it, and returns the number of earlier calls.
@@ -58,7 +58,7 @@ import Testing
     @Test func refusedRequestsAreCharged() async throws {
         try await withSmallBudget { office, node in
             let eve = try await node.add("eve", .requester)
-            let foreign = comment(long, on: .string(office.cases[0]))
+            let foreign = reply(long, on: .string(office.cases[0]))
             let count = try await drain(node, "Cases/Execute", foreign, as: eve)
             check((33...36).contains(count), "\(count)")
         }
@@ -75,7 +75,7 @@ import Testing
                 )
                 let email = try await outbox.email { $0.recipient == "eve+\(tag)@kund.example" }
                 let link = node.client(try email.text.match(#"/case#(\S+)"#))
-                let fields = comment(long, on: made[0]["id"])
+                let fields = reply(long, on: made[0]["id"])
                 counts.append(try await drain(node, "Cases/Execute", fields, as: link))
             }
             check((33...36).contains(counts[0]) && counts[1] <= 1, "\(counts)")

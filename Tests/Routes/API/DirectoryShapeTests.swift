@@ -70,7 +70,7 @@ import Testing
         ),
         Kind(
             calls: ("Directory/*SavedReply", "Directory/ListSavedReplies"),
-            keys: ("reply", "replies"),
+            keys: ("saved_reply", "saved_replies"),
             fields: ["text": "Hello", "add_tags": ["greeted"]]
         ),
         Kind(calls: ("Directory/*View", "Directory/ListViews"), keys: ("view", "views")),
@@ -201,7 +201,7 @@ import Testing
             try await node.ctl("saved-reply set a Thanks")
             try await client.triggers.put(Trigger(name: "t", words: ["lamp"], acknowledgement: "a"))
             let secret = try await client.webhooks.secret(of: "a")
-            for section in ["webhooks", "replies"] {
+            for section in ["webhooks", "saved-replies"] {
                 try await admin.visit("/settings/\(section)?name=a")
                 try await admin.submit(["name": "b"])
                 admin.see("Saved", in: "main [role=status]")

@@ -153,7 +153,9 @@ import WebPages
                 try await connect("Directory/Me", "{}", "Expect", "100-continue").awaitStatus(),
                 is: 100
             )
-            let chunks = [#"{"widget": "shop", "text": "Hi", "#, #""key": "\#(UUID())"}"#, ""]
+            let chunks = [
+                #"{"widget": "shop", "text": "Hi", "#, #""idempotency_key": "\#(UUID())"}"#, "",
+            ]
             let body = chunks.map { "\(String($0.count, radix: 16))\r\n\($0)\r\n" }.joined()
             let begun = try await connect("Visitors/Start", body, "Transfer-Encoding", "chunked")
             try await begun.end()
@@ -169,7 +171,7 @@ import WebPages
             )
             try await node.call(
                 "Visitors/Send",
-                ["idempotency_key": "k", "text": "See this.", "files": [file["token"]]],
+                ["idempotency_key": "k", "text": "See this.", "attachments": [file["token"]]],
                 as: visitor
             )
             let entry = try require(

@@ -100,12 +100,12 @@ import Testing
                 try await node.ctl("article set one --text 'A lamp, take \(name)'")
             }
             try await until("the search knows the articles") {
-                let search: JSON = ["text": "lamp", "page_size": 20]
+                let search: JSON = ["query": "lamp", "page_size": 20]
                 return try await node.call("HelpCenter/Search", search)["articles"].items.count == 4
             }
             let lists: [(String, JSON, String, [String])] = [
                 ("HelpCenter/List", [:], "articles", ["slug"]),
-                ("HelpCenter/Search", ["text": "lamp"], "articles", ["slug"]),
+                ("HelpCenter/Search", ["query": "lamp"], "articles", ["slug"]),
                 ("Articles/Versions", ["slug": "one"], "versions", ["version"]),
                 ("Directory/ListAuditLog", [:], "events", ["number"]),
             ]

@@ -55,7 +55,7 @@ import Testing
             check(reply["types"], is: ["case.customer_replied", "case.status_changed"])
             check(reply["case"]["requester"]["email"], is: "ann@kund.example")
             check(
-                reply["entries"].having("kind", "comment").texts("text"),
+                reply["entries"].having("kind", "reply").texts("text"),
                 is: ["The red one."]
             )
             check(

@@ -152,7 +152,7 @@ private struct Turn: Equatable {
                 silent.append(try await centre.ask("cai", dark, header))
             }
 
-            let form: JSON = ["form": true, "address": "victim@else.example"]
+            let form: JSON = ["form": true, "email": "victim@else.example"]
             silent.append(try await node.beginChat(dark, form).id)
             try await node.set("automatic-emails", to: "1")
             _ = try await centre.ask("loop", dark)
@@ -169,7 +169,7 @@ private struct Turn: Equatable {
             silent.append(try await centre.ask("fay", dark))
             for id in silent {
                 check(try await centre.show(id)["status"], is: "new")
-                check(try await centre.history(id).having("kind", "comment"), is: [])
+                check(try await centre.history(id).having("kind", "reply"), is: [])
             }
         }
     }
@@ -355,7 +355,7 @@ private struct Turn: Equatable {
             var (emailed, inChats) = (0, [String]())
             for (number, text) in texts.enumerated() {
                 let (id, chat) = try await (centre.ask("n\(number)", text), node.beginChat(text))
-                emailed += try await centre.history(id).having("kind", "comment").items
+                emailed += try await centre.history(id).having("kind", "reply").items
                     .count
                 guard try await centre.get(chat.id)["status"] != "new" else { continue }
                 _ = try await centre.turn(chat.id)
@@ -431,7 +431,7 @@ extension Centre {
             }
             guard !reason.isEmpty || last?["author"]["type"].text == "ai_agent" else { return nil }
             let sent = JSON.array(entries.items.filter { $0["author"]["type"].text == "ai_agent" })
-                .having("kind", "comment")
+                .having("kind", "reply")
             return Turn(
                 reason: reason,
                 sent: sent.texts("text")

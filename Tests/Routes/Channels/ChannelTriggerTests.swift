@@ -69,7 +69,7 @@ import Testing
                 "article add lamp --title 'The lamp' --text 'Tighten the bulb.' --public --ai-approved"
             )
             try await centre.ctl(
-                "trigger add Calls --channel call --queue night --priority low --tag call"
+                "trigger add Calls --channel phone --queue night --priority low --tag call"
             )
             try await centre.ctl(
                 "trigger add Fraud --word stolen --queue night --priority high --field plan=pro --no-ai-agent"
@@ -88,7 +88,7 @@ import Testing
             try await node.ctl(
                 "trigger set Cards --field plan=Basic",
                 as: centre.sam,
-                refuses: "plan takes"
+                refuses: "fields.plan: takes"
             )
             try await node.ctl("queue remove night", refuses: "trigger Calls")
             try await node.ctl("widget add late --queue night")
@@ -99,8 +99,8 @@ import Testing
 
             let (text, address) = ("My card is STOLEN", JSON.string("ann@kund.example"))
             let email = try await centre.email(text, key: "first")
-            let chat = try await node.beginChat(text, ["address": address]).id
-            let form = try await node.beginChat(text, ["address": address, "form": true]).id
+            let chat = try await node.beginChat(text, ["email": address]).id
+            let form = try await node.beginChat(text, ["email": address, "form": true]).id
             for id in [email, chat, form, try await centre.create(["message": .string(text)])] {
                 check(try await values(id), is: ["night", "high", ["card"], ["plan": "Pro"]])
                 let entries = try await centre.history(id)
@@ -112,7 +112,7 @@ import Testing
             }
             let plain = try await node.beginChat(
                 "The lamp",
-                ["widget": "late", "address": address]
+                ["widget": "late", "email": address]
             ).id
             check(
                 try await centre.history(plain).texts("new_value").contains("AI agent"),
@@ -188,12 +188,12 @@ import Testing
             switch number % 10 {
             case 0:
                 cases.append(
-                    try await centre.node.beginChat(words(), ["address": address, "form": flag]).id
+                    try await centre.node.beginChat(words(), ["email": address, "form": flag]).id
                 )
             case 1:
                 cases.append(
                     try await centre.create([
-                        "message": .string(words()), "requester": ["address": address],
+                        "message": .string(words()), "requester": ["email": address],
                         "send": flag,
                     ])
                 )

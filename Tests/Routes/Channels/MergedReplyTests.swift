@@ -43,8 +43,8 @@ import Testing
             let (toAnn, toTwin, toBen) = try await (
                 answer(target, "TOANN1"), answer(twin, "TOANN2"), answer(bens, "TOBEN")
             )
-            func comments() async throws -> JSON {
-                try await centre.ctl("case history \(target)").having("kind", "comment")
+            func replies() async throws -> JSON {
+                try await centre.ctl("case history \(target)").having("kind", "reply")
             }
             // Ben's case reaches the target through a chain.
             try await centre.ctl("case merge \(bens) --into \(twin)")
@@ -74,7 +74,7 @@ import Testing
                 ),
                 is: target
             )
-            check(try await centre.show(target)["copies"], is: [])
+            check(try await centre.show(target)["cc"], is: [])
 
             try node.directory.write("BENFILE", to: "photo.txt")
             for _ in 1...2 {
@@ -84,7 +84,7 @@ import Testing
                 )[0]
                 check(receipt.pick("id", "status"), is: [.string(bens), "closed"])
             }
-            let withFile = try await comments().having("text", "BEN3")
+            let withFile = try await replies().having("text", "BEN3")
             check(withFile.items.map { $0["author"]["email"].text }, is: ["ben@kund.example"])
             check(withFile[0]["attachments"].texts("size"), is: ["7"])
             try await node.ctl("case reply \(twin) ANN5", as: toTwin.link)
@@ -94,11 +94,11 @@ import Testing
                 refuses: "not possible"
             )
 
-            let chat = try await node.beginChat("CHAT1", ["address": "ann@kund.example"])
+            let chat = try await node.beginChat("CHAT1", ["email": "ann@kund.example"])
             try await centre.ctl("case merge \(chat.id) --into \(target)")
             // The visitor goes on in a follow-up, which can show them an answer.
             let onward = try await node.ctl("chat send CHAT2", as: chat.visitor)[0]
-            check(try await comments().texts("text").last, is: "CHAT2")
+            check(try await replies().texts("text").last, is: "CHAT2")
             check(
                 try await centre.history(onward["id"].text, as: node.client(onward["token"].text))[
                     0

@@ -60,7 +60,7 @@ import Testing
         try await until("the stream begins") { stream.text.contains(#""state""#) }
         try await node.call(
             "Cases/Execute",
-            ["case_id": "\(chat.id)", "comment": ["text": "Plug it in"]],
+            ["case_id": "\(chat.id)", "reply": ["text": "Plug it in"]],
             as: sam
         )
         try await until("the reply arrives") { stream.text.contains("Plug it in") }

@@ -30,7 +30,7 @@ import Testing
             // The number stands on a case of a customer who is known by her address.
             let older = try await centre.create([
                 "requester": [
-                    "name": "Ann Lind", "address": "ann@example.com", "phone": "+46701234567",
+                    "name": "Ann Lind", "email": "ann@example.com", "phone": "+46701234567",
                 ]
             ])
             try await centre.ctl("case close \(older) Paid.")
@@ -54,7 +54,7 @@ import Testing
                 try await centre.get(lost)["assignee"] == "eva"
             }
             check(
-                try await centre.show(lost).pick("title", "due_at"),
+                try await centre.show(lost).pick("title", "next_timer_at"),
                 is: ["Missed call: bo", .null]
             )
             check(try await centre.show(first)["assignee"], is: .null)
@@ -172,7 +172,7 @@ import Testing
         try await withCentre { centre, node in
             try await staff(centre)
             let email = try await centre.email("Where is my sofa?")
-            try await centre.execute(email, ["comment": ["text": "Which order?"]])
+            try await centre.execute(email, ["reply": ["text": "Which order?"]])
             check(try await submit("1", ["event": "hangup"], centre), is: email)
             check(try await centre.show(email)["status"], is: "open")
             let sam = try await node.signIn("sam")
@@ -247,10 +247,10 @@ import Testing
     @Test func aCallJoinsNoStrangersChatAndVerifiesNoForm() async throws {
         try await withCentre { centre, node in
             try await staff(centre)
-            _ = try await node.beginChat("My door code?", ["address": "ann@kund.example"])
+            _ = try await node.beginChat("My door code?", ["email": "ann@kund.example"])
             let form = try await node.beginChat(
                 "It is dark.",
-                ["address": "ann@kund.example", "form": true]
+                ["email": "ann@kund.example", "form": true]
             ).id
             for (number, kind) in Self.kinds.enumerated() {
                 check(try await submit(.string("\(number)"), kind, centre), is: form)
@@ -298,7 +298,7 @@ import Testing
             // The webhook may respond before an event is stored.
             func filed(_ call: JSON) async throws -> JSON {
                 try await until("the call \(call)") {
-                    try await centre.ctl("case list --channel call").items.first {
+                    try await centre.ctl("case list --channel phone").items.first {
                         $0["call"].pick("id", "state") == call
                     }
                 }
@@ -365,7 +365,7 @@ import Testing
                 }
             }
             check(try await post("/calls", "event=newCall&callId=x").status, is: 401)
-            check(try await centre.ctl("case list --channel call").items.count, is: 2)
+            check(try await centre.ctl("case list --channel phone").items.count, is: 2)
             check(node.log.text.value, lacks: token)
         }
     }

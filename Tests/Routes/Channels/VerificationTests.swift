@@ -50,7 +50,7 @@ import Testing
 
     private func sendForm(_ text: String, to node: TestNode) async throws -> String {
         let fields: JSON = [
-            "form": true, "address": .string(Self.address), "name": "PILLS", "subject": "PILLS",
+            "form": true, "email": .string(Self.address), "name": "PILLS", "subject": "PILLS",
         ]
         return try await node.beginChat(text, fields).id
     }
@@ -152,7 +152,7 @@ import Testing
     @Test func anAnswerVerifiesAClosedCaseAndTheVisitorsFollowUp() async throws {
         try await withScene { scene, centre, node in
             let form = try await sendForm("A sofa?", to: node)
-            let chat = try await node.beginChat("A lamp?", ["address": .string(Self.address)])
+            let chat = try await node.beginChat("A lamp?", ["email": .string(Self.address)])
             var answers: [String] = []
             for (words, id) in [("SOFA", form), ("LAMP", chat.id)] {
                 let email = try await scene.reply(words, on: id)
@@ -186,7 +186,7 @@ import Testing
                 let forward = try await scene.outbox.email { $0.text.hasPrefix("LOOK\(id)") }
                 let answers = "In-Reply-To: \(forward["Message-ID"])"
                 check(try await scene.write("Me", answers, "Cc: thief@evil.example"), is: id)
-                check(try await centre.show(id)["copies"], is: [])
+                check(try await centre.show(id)["cc"], is: [])
             }
             check(try await scene.isUnverified(form))
         }
@@ -201,14 +201,14 @@ import Testing
                 headers: ["Cc: thief@evil.example"],
                 key: "first"
             )
-            check(try await centre.show(id)["copies"], is: [])
+            check(try await centre.show(id)["cc"], is: [])
             let answers = "In-Reply-To: <first@kund.example>"
             check(try await scene.write("Again", answers, "Cc: thief@evil.example"), is: id)
-            check(try await centre.show(id)["copies"], is: [])
+            check(try await centre.show(id)["cc"], is: [])
             let proof =
                 "Authentication-Results: mx.example.com; dmarc=pass header.from=kund.example"
             try await scene.write("With Dan", answers, proof, "Cc: dan@kund.example")
-            check(try await centre.show(id)["copies"], is: ["dan@kund.example"])
+            check(try await centre.show(id)["cc"], is: ["dan@kund.example"])
         }
     }
 

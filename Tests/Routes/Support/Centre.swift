@@ -50,7 +50,7 @@ struct Centre {
 
     @discardableResult
     func create(_ fields: JSON = [:]) async throws -> String {
-        let usual: JSON = ["requester": ["address": "ann@kund.example"], "message": "It is dark."]
+        let usual: JSON = ["requester": ["email": "ann@kund.example"], "message": "It is dark."]
         let id = try await node.call("Cases/Create", usual.merging(fields), as: sam)["id"].text
         try await leaveTick(of: CaseID(id), at: node.node.time)
         return id

@@ -105,7 +105,7 @@ final class Office {
 
     /// The texts of a case's comments.
     func said(_ id: String, at: SourceLocation = #_sourceLocation) async throws -> [String] {
-        try await node.ctl("case history \(id)", as: sam, at: at).having("kind", "comment").texts(
+        try await node.ctl("case history \(id)", as: sam, at: at).having("kind", "reply").texts(
             "text"
         )
     }

@@ -45,7 +45,7 @@ extension TestNode {
         _ fields: JSON = [:],
         at: SourceLocation = #_sourceLocation
     ) async throws -> (id: String, visitor: CaseClient) {
-        let usual: JSON = ["widget": "shop", "key": "\(UUID())", "text": .string(text)]
+        let usual: JSON = ["widget": "shop", "idempotency_key": "\(UUID())", "text": .string(text)]
         let receipt = try await call(
             "Visitors/Start",
             usual.merging(fields),

@@ -1,15 +1,15 @@
 import CaseClient
 import Primitives
 
-/// Generates write load. Each worker adds numbered comments to its own case, one at a time. It
-/// retries a comment with the same idempotency key until it is acknowledged, even if the node fails
+/// Generates write load. Each worker adds numbered replies to its own case, one at a time. It
+/// retries a reply with the same idempotency key until it is acknowledged, even if the node fails
 /// in between.
 package final class ReplyLoad: Sendable {
     package struct Worker: Sendable {
         let number: Int
         package let caseID: CaseID
         let shard: Int
-        /// The case's version after each acknowledged comment.
+        /// The case's version after each acknowledged reply.
         package var versions: [UInt64] = []
     }
 
@@ -79,7 +79,7 @@ package final class ReplyLoad: Sendable {
     package var workers: [Worker] { state.value.workers }
     package var total: Counts { state.value.counts }
 
-    /// Makes the workers stop after their current comment.
+    /// Makes the workers stop after their current reply.
     package func stop() async {
         state.withLock { $0.isStopping = true }
         for task in state.value.tasks { await task.value }
@@ -91,7 +91,7 @@ package final class ReplyLoad: Sendable {
         for task in state.value.tasks { task.cancel() }
     }
 
-    /// Waits until `count` more comments have been acknowledged.
+    /// Waits until `count` more replies have been acknowledged.
     package func advance(by count: Int) async {
         let target = total.acknowledged + count
         await state.wait { $0.counts.acknowledged >= target || $0.isStopping }
@@ -132,7 +132,7 @@ package final class ReplyLoad: Sendable {
                 observer?(.now - began, nil)
                 number += 1
             } catch {
-                // The node is down or stopping. Retry the comment with the same idempotency key.
+                // The node is down or stopping. Retry the reply with the same idempotency key.
                 observer?(.now - began, error)
                 state.withLock { state in
                     state.counts.retried += 1
@@ -156,8 +156,8 @@ package final class ReplyLoad: Sendable {
     }
 
     /// Stops the workers and reads every case back.
-    /// - Returns: the problem of each case that does not hold exactly the acknowledged comments, in
-    ///   order, at their versions and with an intact audit chain. The comment that was in flight may
+    /// - Returns: the problem of each case that does not hold exactly the acknowledged replies, in
+    ///   order, at their versions and with an intact audit chain. The reply that was in flight may
     ///   follow them.
     package func audit() async throws -> [(caseID: CaseID, problem: String)] {
         await stop()
@@ -181,17 +181,17 @@ package final class ReplyLoad: Sendable {
         let versions = worker.versions
         var count = 0
         for try await entry in client.cases.entries(of: worker.caseID) where entry.kind == .reply {
-            guard count <= versions.count else { return "comment \(count) was never sent" }
+            guard count <= versions.count else { return "reply \(count) was never sent" }
             guard entry.text == text(worker, count) else {
-                return "comment \(count) reads '\(entry.text.prefix(16))'"
+                return "reply \(count) reads '\(entry.text.prefix(16))'"
             }
             if count < versions.count, entry.version != versions[count] {
-                return "comment \(count) has version \(entry.version), not \(versions[count])"
+                return "reply \(count) has version \(entry.version), not \(versions[count])"
             }
             count += 1
         }
         guard count >= versions.count else {
-            return "\(versions.count) comments were acknowledged, but \(count) are stored"
+            return "\(versions.count) replies were acknowledged, but \(count) are stored"
         }
         return try await client.cases.verifyAuditLog(worker.caseID).valid
             ? nil : "the audit chain is broken"

@@ -6,7 +6,7 @@ import WebPages
 
 // The loader, the frame, and the page for trying a widget out.
 extension ChannelRoutes {
-    /// A new colour reaches a site's visitors within these five minutes.
+    /// A new color reaches a site's visitors within these five minutes.
     private static let loaderCaching = "public, max-age=300"
 
     func addChatPages(_ router: ChannelRouter) {

@@ -16,7 +16,8 @@ struct ChatRefusal: Encodable {
     var email = ""
 
     init(_ cause: CaseClientError, _ t: Language) {
-        let isAddress = cause.field.hasSuffix("address")
+        // A chat that went on by email is not found, and names that field too.
+        let isAddress = cause.field.hasSuffix("email") && cause.code != .notFound
         field = isAddress ? "address" : cause.fieldName
         error =
             switch cause.kind {
@@ -45,8 +46,8 @@ struct ChatRefusal: Encodable {
         return switch error.code {
         case _ where [.visitorLimit, .rateLimited].contains(error.kind): .tooManyRequests
         case .unauthenticated: .unauthorized
-        // A file can be missing too, and that must not end the chat.
-        case .notFound: hasToken && error.field != "index" ? .unauthorized : .notFound
+        // An attachment can be missing too, and that must not end the chat.
+        case .notFound: hasToken && error.field != "attachment" ? .unauthorized : .notFound
         case .permissionDenied: .forbidden
         case .invalidArgument: .badRequest
         case .aborted, .failedPrecondition, .alreadyExists: .conflict

@@ -32,7 +32,7 @@ struct ChatStream {
                 try await sendLines(&writer)
                 // Most changes are lines, which leave the state as it is. An AI agent's answer
                 // does not: the visitor may accept it.
-                guard event.action != "comment" || event.status != status || isWithAI else {
+                guard event.action != "reply" || event.status != status || isWithAI else {
                     continue
                 }
                 let record = try await client.cases.get(visitor.caseID, options: visitor.options())

@@ -11,7 +11,7 @@ struct WebFormMessage: Sendable {
         case name, email, subject, message, files
     }
 
-    /// A message may be as long as any comment, because people paste whole letters.
+    /// A message may be as long as any reply, because people paste whole letters.
     static let messageBytesMax = CaseLimits.textBytesMax
     /// The name of the button that asks for articles instead of sending.
     static let lookUpField = "_suggest"
@@ -137,8 +137,8 @@ struct WebFormMessage: Sendable {
             )
         case _ where error.kind == .tooLong && error.field == "text":
             errors[.message] = t("This is too long to send. Please shorten it.")
-        case (.invalidArgument, "address"): errors[.email] = Self.badAddress(t)
-        case (.invalidArgument, "files"), (.invalidArgument, "file_name"),
+        case (.invalidArgument, "email"): errors[.email] = Self.badAddress(t)
+        case (.invalidArgument, "attachments"), (.invalidArgument, "file_name"),
             (.invalidArgument, "content"):
             errors[.files] = t("One of these files can't be attached. It may be empty.")
         case (.invalidArgument, "name"), (.invalidArgument, "subject"), (.invalidArgument, "text"):

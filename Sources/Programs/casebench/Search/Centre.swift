@@ -1,7 +1,7 @@
 import CaseClient
 import Primitives
 
-/// The contact centre that `casebench search` fills: its teams, queues and staff. Their names are
+/// The help desk that `casebench search` fills: its teams, queues and staff. Their names are
 /// the same in every run, so that a run can use the cases of an earlier one.
 struct Centre: Sendable {
     static let teamCount = 5

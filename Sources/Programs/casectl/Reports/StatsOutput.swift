@@ -19,12 +19,7 @@ struct StatsOutput {
     func write(_ rows: [Metrics], keys: [ReportCSV.Key], below heading: String = "") throws {
         guard !isCSV else { return try Terminal.write(ReportCSV.table(rows, keys: keys)) }
         guard session.format == .table else {
-            for row in rows {
-                let names = keys.map {
-                    JSONValue.Member($0.name, $0.name == "hour" ? row.hour.json : $0.text(row).json)
-                }
-                try Terminal.write((row.jsonWithMetrics + .object(names)).text + "\n")
-            }
+            for row in rows { try Terminal.write(row.jsonWithMetrics.text + "\n") }
             return
         }
         var table = Table(keys.map { $0.name.uppercased() } + Self.columns.map(\.title))

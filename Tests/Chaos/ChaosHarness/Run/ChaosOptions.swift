@@ -78,7 +78,7 @@ package enum ChaosHosts: String, CaseIterable, Sendable {
 package enum WorkloadKind: String, CaseIterable, Codable, Sendable {
     /// Clients read a case and update it with compare-and-set on its version.
     case register
-    /// Clients append comments to a case and read its whole history.
+    /// Clients append replies to a case and read its whole history.
     case append
     /// Clients create cases and resend some of the requests much later.
     case create

@@ -64,7 +64,7 @@ package struct ChaosRun: Sendable {
         let stage = BenchDirectory(cluster, journal, seed: options.seed, tokens: tokens)
         var workloads = options.workloads.map { ($0.rawValue, $0.make(options)) }
         if let named = options.namedPlan {
-            workloads.append(("comments", try await NamedPlanRun(named, stage)))
+            workloads.append(("replies", try await NamedPlanRun(named, stage)))
         }
         for (_, workload) in workloads { try await workload.prepare(stage) }
         await withTaskGroup(of: Void.self) { group in
@@ -95,13 +95,13 @@ package struct ChaosRun: Sendable {
         await cluster.heal()
         do {
             let term = options.namedPlan == nil ? try await systemTerm(stage) : nil
-            let night = try await lastNight(stage)?.number ?? 0
+            let night = try await lastArchiveRun(stage)?.number ?? 0
             for (name, workload) in workloads {
                 let found = try await workload.check(stage)
                 for violation in found { journal.violated(violation) }
                 progress("\(name): \(workload.summary); \(found.count) violations")
             }
-            if term != nil { try await awaitNight(after: night, stage) }
+            if term != nil { try await awaitArchiveRun(after: night, stage) }
             for violation in try await FinalChecks(stage).violations() {
                 journal.violated(violation)
             }
@@ -137,19 +137,21 @@ package struct ChaosRun: Sendable {
         return Term(highest)
     }
 
-    private func lastNight(_ stage: BenchDirectory) async throws -> ArchiveRun? {
+    private func lastArchiveRun(_ stage: BenchDirectory) async throws -> ArchiveRun? {
         let admin = try stage.client("admin")
-        return try await stage.insist("the nights") {
+        return try await stage.insist("the archive runs") {
             try await admin.cluster.listArchiveRuns(pageSize: 1).runs.first
         }
     }
 
     /// Waits for a whole later run of the nightly job, which carries the coordinator's epoch to every
     /// shard.
-    private func awaitNight(after number: UInt64, _ stage: BenchDirectory) async throws {
+    private func awaitArchiveRun(after number: UInt64, _ stage: BenchDirectory) async throws {
         let end = ContinuousClock.now + FinalChecks.levelLimit
         while ContinuousClock.now < end {
-            if let last = try await lastNight(stage), last.number > number, last.finished { return }
+            if let last = try await lastArchiveRun(stage), last.number > number, last.finished {
+                return
+            }
             try await Task.sleep(for: Self.pollInterval)
         }
         throw ChaosError.noService("the nightly job")

@@ -3,7 +3,7 @@ import Glibc
 import Primitives
 import ProcessSupport
 
-/// Performs the steps of a named plan under comment load, and checks what each step guarantees.
+/// Performs the steps of a named plan under reply load, and checks what each step guarantees.
 struct NamedPlanRun: Workload {
     let plan: NamedPlan
     private let stage: BenchDirectory
@@ -50,7 +50,7 @@ struct NamedPlanRun: Workload {
             load.cancel()
             throw error
         }
-        // After a violation, a comment may never succeed.
+        // After a violation, a reply may never succeed.
         if plan.control != nil || !journal.violations.isEmpty { load.cancel() }
         await load.stop()
     }
@@ -64,7 +64,7 @@ struct NamedPlanRun: Workload {
     }
 
     var summary: String {
-        "\(load.total.acknowledged) comments acknowledged, \(load.total.retried) calls failed"
+        "\(load.total.acknowledged) replies acknowledged, \(load.total.retried) calls failed"
     }
 
     // MARK: Steps

@@ -1,7 +1,7 @@
 import CaseClient
 import ProcessSupport
 
-/// Appends comments to shared cases and reads their full histories. Each append is retried with the
+/// Appends replies to shared cases and reads their full histories. Each append is retried with the
 /// same idempotency key until its outcome is known or the run ends.
 final class AppendLoad: Workload {
     static let writers = 3

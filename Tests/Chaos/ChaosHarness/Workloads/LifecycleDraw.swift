@@ -82,7 +82,7 @@ enum LifecycleDraw {
         case 90..<93:
             (staff, .reopen(reason: mark), .reopen(reason: mark))
         case 93..<96:
-            // This customer did not open the case, so the comment must always be refused.
+            // This customer did not open the case, so the reply must always be refused.
             (People.requesters[1], .reply(words), comment(words))
         case 96..<98:
             (staff, .close(notes: mark), .close(notes: mark))

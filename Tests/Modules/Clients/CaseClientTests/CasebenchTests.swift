@@ -181,8 +181,8 @@ import Testing
 
     @Test func optionsAreChecked() {
         for arguments in [
-            ["comment", "--in-flight", "0"], ["comment", "--payload", "10"],
-            ["comment", "--duration", "soon"], ["comment", "--duration", "0s"],
+            ["reply", "--in-flight", "0"], ["reply", "--payload", "10"],
+            ["reply", "--duration", "soon"], ["reply", "--duration", "0s"],
             ["read", "--rounds", "0"], ["lifecycle", "--cases", "0"],
         ] {
             #expect(throws: (any Error).self, "\(arguments)") {

@@ -32,7 +32,7 @@ export function showCards(now = shown) {
   if (now.state !== shown.state) answered.clear();
   const { hasChat, state, isSigned, hasReply, isWithAI, hasOffer } = shown = now, may = action => Boolean(state?.actions.includes(action));
   // A suspended chat has no state until it is restored.
-  const chat = read("chat"), canAddAddress = chat?.suspended ? !chat.hasAddress : may("comment") && !state.hasAddress;
+  const chat = read("chat"), canAddAddress = chat?.suspended ? !chat.hasAddress : may("reply") && !state.hasAddress;
   const lacksAddress = hasChat ? canAddAddress && !answered.has(contact) : !isSigned;
   const asks = address.value || (!isWithAI && (hasChat ? !hasReply || !outlivesPage() : !texts.repliesNow));
   find("#fleeting").hidden = outlivesPage();

@@ -276,7 +276,7 @@ export class Chat {
     document.body.classList.toggle("begun", Boolean(chat || queued.length || find("#log").firstChild));
     document.body.classList.toggle("saved", Boolean(chat?.suspended) && !queued.length);
     document.body.classList.toggle("has-chat", Boolean(chat));
-    find("#attach").hidden = !this.#state?.actions.includes("comment");
+    find("#attach").hidden = !this.#state?.actions.includes("reply");
     const replies = this.#lines.filter(line => !line.mine), seen = read("seen");
     // The state says what other devices have shown.
     const seenThrough = Math.max(this.#state?.seenThrough ?? Infinity, seen && seen.case === chat?.case ? seen.number : 0);

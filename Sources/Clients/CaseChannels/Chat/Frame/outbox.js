@@ -14,8 +14,8 @@ export const unsent = () => keys("line ").map(read).filter(Boolean);
 export class Outbox {
   #isSending = false;
 
-  // `assignee` has the `identity`, finds its chat and old lines, and hears of each outcome.
-  constructor(assignee) { this.assignee = assignee; }
+  // `chat` has the `identity`, finds its case and old lines, and hears of each outcome.
+  constructor(chat) { this.chat = chat; }
 
   // `line` has `text` and `files`. A first line may have `name`, `address` and `page`.
   add(line) {
@@ -41,7 +41,7 @@ export class Outbox {
       for (let line; (line = unsent()[0]);) {
         const result = await this.#attempt(line);
         failures = result.status ? 0 : failures + 1;
-        this.assignee.attempted(result, failures);
+        this.chat.attempted(result, failures);
         if (!result.status && await pause(failures)) failures = 0;
         if (result.status === 429 && unsent().length) await pause(0, result.waitMs || 5000);
       }
@@ -52,20 +52,20 @@ export class Outbox {
 
   async #attempt(line) {
     // A signed-in user may have begun a chat on another device meanwhile.
-    if (!line.triedAt && !read("chat") && this.assignee.identity) {
-      if (!(await this.assignee.resume()).status) return { status: 0 };
+    if (!line.triedAt && !read("chat") && this.chat.identity) {
+      if (!(await this.chat.resume()).status) return { status: 0 };
       if (!(line = read(line.id))) return { status: 200 };
     }
     // A key holds for one case. So every attempt goes where the first went, also if another tab has begun a case since.
     const isRepeated = Boolean(line.triedAt);
-    if (!isRepeated) write(line.id, Object.assign(line, { chat: storable(read("chat")), triedAt: Date.now(), after: this.assignee.version() }));
+    if (!isRepeated) write(line.id, Object.assign(line, { chat: storable(read("chat")), triedAt: Date.now(), after: this.chat.version() }));
     const { chat } = line;
     if (chat && Date.now() - line.triedAt > keyMsMax) {
-      const isThere = this.assignee.hasArrived(line);
+      const isThere = this.chat.hasArrived(line);
       if (isThere) write(line.id, null);
       if (isThere !== false) return { status: isThere ? 200 : 0 };
     }
-    const { key, text, name = "", address = "", page = "" } = line, { identity } = this.assignee;
+    const { key, text, name = "", address = "", page = "" } = line, { identity } = this.chat;
     // Signing in gives a chat another token.
     const isCurrent = () => Boolean(chat) && chat.case === read("chat")?.case, token = isCurrent() ? read("chat").token : chat?.token ?? tokenOf(chat?.case);
     const result = chat
@@ -78,12 +78,12 @@ export class Outbox {
       const guests = chat ? chat.key && read("chat")?.key : result.signedAs ? undefined : key;
       if (result.token) write("chat", { token: result.token, case: result.case, key: guests, suspended: result.suspended, hasAddress: Boolean(address) });
       write(line.id, null);
-      this.assignee.confirmed({ ...line, version: result.version, case: result.case ?? chat.case });
+      this.chat.confirmed({ ...line, version: result.version, case: result.case ?? chat.case });
     } else if (result.status === 401 && isCurrent()) {
-      await this.assignee.lost({ ...result, token });
+      await this.chat.lost({ ...result, token });
     } else if (result.status && (result.status !== 429 || (!chat && !isRepeated))) {
       // A line that may have arrived keeps its key while a limit holds it back.
-      this.assignee.refused(result);
+      this.chat.refused(result);
     }
     return result;
   }

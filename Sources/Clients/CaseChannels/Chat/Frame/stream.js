@@ -9,7 +9,7 @@ import { storageName } from "./storage.js";
 const silenceMsMax = 25000;
 
 export class Stream {
-  // The number of the last line that the assignee got.
+  // The number of the last line that the listener got.
   #last = 0;
   #claim = 0;
   #highestClaim = 0;
