@@ -102,9 +102,11 @@ extension WireError {
     /// are stored under the idempotency key. For a temporary refusal, the error includes a retry
     /// delay.
     package init(_ refusal: CaseRefusal) {
-        let (code, kind, field, message) = Self.describe(refusal)
+        let (code, kind, stored, text) = Self.describe(refusal)
+        // The rules name the customer's email address as events store it.
+        let field = stored == FieldName.requesterEmail ? "requester.email" : stored
         self.code = code
-        self.message = message
+        self.message = field == stored ? text : field + String(text.dropFirst(stored.count))
         detail = ErrorDetail.with {
             $0.kind = kind.rawValue
             $0.field = field
