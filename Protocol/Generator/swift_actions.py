@@ -12,7 +12,7 @@ from swift_text import block, camel, generated, listed, source, switch, write
 from swift_types import TYPES
 
 # The first of these fields that an action has is its text in casectl: the last argument, or --text.
-TEXTS = ["text", "message", "reason", "remarks", "notes", "tag"]
+TEXTS = ["text", "message", "reason", "comment", "notes", "tag"]
 MODEL = TYPES[".casecluster.node.CaseAction"]
 NAMES = {name for name, _, _ in TYPES[".casecluster.node.ActionName"].values}
 # A node makes these two into other actions, so no entry or event has their names.

@@ -13,7 +13,7 @@ public enum Presence: UInt8, ProtoEnumeration {
     /// The person is present but accepts no new cases.
     case away = 2
     /// The person is absent, so colleagues may take over their cases. Setting this value also turns
-    /// available off. The person then stays offline until their next activity.
+    /// `available` off. The person then stays offline until their next activity.
     case offline = 3
 
     public var label: String {
@@ -305,12 +305,12 @@ public struct User: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.available }
         _modify { Box.makeUnique(&box); yield &box.value.available }
     }
-    /// The person who last changed available.
+    /// The person who last changed `available`.
     public var availabilitySetBy: String {
         get { box.value.availabilitySetBy }
         _modify { Box.makeUnique(&box); yield &box.value.availabilitySetBy }
     }
-    /// The time at which available last changed, or null if never.
+    /// The time at which `available` last changed, or null if never.
     package var availabilitySetAtMs: Int64 {
         get { box.value.availabilitySetAtMs }
         _modify { Box.makeUnique(&box); yield &box.value.availabilitySetAtMs }
@@ -1083,7 +1083,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.acceptTimeout }
     }
     /// If true, a new case is first reserved for the queue's AI agents, provided that one is
-    /// available. The reservation lasts for accept_timeout. Requires ai_auto_reply.
+    /// available. The reservation lasts for `accept_timeout`. Requires `ai_auto_reply`.
     public var aiFirst: Bool {
         get { box.value.aiFirst }
         _modify { Box.makeUnique(&box); yield &box.value.aiFirst }

@@ -414,7 +414,7 @@ public struct EndChatResponse: Hashable, Sendable, CallMessage {
 
 /// Permission to upload the files of a first message.
 public struct UploadPermit: Hashable, Sendable, CallMessage {
-    /// A token for Cases.UploadAttachment alone, valid for 10 minutes.
+    /// A token for `Cases/UploadAttachment` alone, valid for 10 minutes.
     public var token: String = ""
 
     public init() {}
@@ -436,7 +436,7 @@ public struct SendMessageRequest: Hashable, Sendable, CallMessage {
     public var idempotencyKey: String = ""
     /// The message, at most `WidgetInfo.message_bytes_max` bytes. Required unless there are attachments.
     public var text: String = ""
-    /// The tokens that Cases.UploadAttachment returned for the chat's case.
+    /// The tokens that `Cases/UploadAttachment` returned for the chat's case.
     public var attachments: [String] = []
 
     public init() {}

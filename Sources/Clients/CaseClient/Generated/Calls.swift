@@ -2241,7 +2241,7 @@ extension CaseClient {
         /// ended.
         /// - Parameters:
         ///   - text: The message, at most `WidgetInfo.message_bytes_max` bytes. Required unless there are attachments.
-        ///   - attachments: The tokens that Cases.UploadAttachment returned for the chat's case.
+        ///   - attachments: The tokens that `Cases/UploadAttachment` returned for the chat's case.
         ///   - options: The idempotency key, deadline and token of this call.
         @discardableResult
         public func send(

@@ -247,7 +247,7 @@ extension OpenResponse {
 }
 
 extension User {
-    /// The time at which available last changed, or null if never.
+    /// The time at which `available` last changed, or null if never.
     public var availabilitySetAt: Date? {
         get { Date?(milliseconds: availabilitySetAtMs) }
         set { availabilitySetAtMs = newValue.milliseconds }

@@ -45,7 +45,8 @@ extension CaseCommand {
         "case add-tag": "tag",
         "case tag --tag": "--text",
         "case remove-tag": "remove-tag",
-        "case remove-tag --tag": "--text"
+        "case remove-tag --tag": "--text",
+        "case review --comment": "--text"
     ]
 }
 
@@ -625,17 +626,18 @@ struct UndoMergeVerb: CaseVerb {
     }
 }
 
-struct ReviewVerb: CaseVerb {
+struct ReviewVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "review",
         abstract: "As a reviewer or supervisor, rate a case and add a comment. The customer sees neither."
     )
+    static let textHelp = "The reviewer's comment."
+    static let isTextRequired = false
     @Option(name: .customLong("rating"), help: .init("1 (poor) to 5 (excellent).", valueName: "rating"))
     var rating: UInt32
-    @Option(name: .customLong("comment"), help: .init("The reviewer's comment. Use - for standard input.", valueName: "comment"))
-    var comment: String = ""
     @OptionGroup var target: VerbOptions
+    @OptionGroup var text: TextOptions<Self>
     func action() throws -> CaseOperation {
-        .review(rating: rating, comment: try Texts.read(comment))
+        .review(rating: rating, comment: try text.read())
     }
 }
