@@ -20,13 +20,15 @@ import Testing
                 let id = try await centre.email("Why?", from: sender, to: "billing")
                 return try await centre.sam.cases.get(CaseID(checking: id)).responseDueAtMs > 0
             }
-            try await node.set("sla", to: "first_response 4h")
+            try await node.set("sla-targets", to: "first_response 4h")
             check(try await hasTarget("ann@kund.example"))
             try await node.ctl("agent add mia --role supervisor --admin")
             let mia = try await node.signIn("mia")
             try await mia.visit("/settings/slas?queue=billing")
             mia.see("As the company: First response: 4 hours", in: "option[selected]")
-            try await mia.submit(["sla.source": "own", "sla.all.first_response": ""])
+            try await mia.submit([
+                "sla-targets.source": "own", "sla-targets.all.first_response": "",
+            ])
             mia.see("Different", in: ".queue-tabs [aria-current]")
             check(try await hasTarget("bo@kund.example"), is: false)
             try await node.ctl("queue set billing --as-company sla-targets")
@@ -37,9 +39,9 @@ import Testing
     @Test func theCompanysHoursFollowItsTimeZone() async throws {
         try await withQueues { centre, node in
             node.beginHour()
-            try await node.set("sla", to: "first_response 1h")
-            try await node.set("hours", to: "mon-sun 08:00-08:30")
-            try await node.set("zone", to: "Asia/Kolkata")
+            try await node.set("sla-targets", to: "first_response 1h")
+            try await node.set("business-hours", to: "mon-sun 08:00-08:30")
+            try await node.set("time-zone", to: "Asia/Kolkata")
             let id = try await centre.email("Why?", to: "billing")
             let due = try await centre.sam.cases.get(CaseID(checking: id)).responseDueAtMs
             // The half hour is from 02:30 to 03:00 in UTC.
@@ -71,7 +73,7 @@ import Testing
             let outbox = try await node.openOutbox()
             try await node.set("company-name", to: "Tallvik")
             try await node.set("signature", to: "Regards,\n{agent}\nPhone 123\n{company}")
-            try await node.set("acknowledge", to: "on")
+            try await node.set("send-acknowledgement", to: "on")
             let naming = "customer set bo@kund.example --name 'Bo Ek'"
             try await node.ctl("\(naming) --language sv", as: centre.sam, refuses: "--speaks")
             try await centre.ctl("\(naming) --speaks sv")

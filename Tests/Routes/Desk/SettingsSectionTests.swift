@@ -24,7 +24,11 @@ import Testing
         return [
             "people": Sample(kind: "user"), "integrations": Sample(kind: "user"),
             "chat": widget, "form": widget,
-            "replies": Sample(kind: "reply", new: ["text": "Hello"], change: ("text", "Bye")),
+            "saved-replies": Sample(
+                kind: "saved-reply",
+                new: ["text": "Hello"],
+                change: ("text", "Bye")
+            ),
             "triggers": Sample(
                 kind: "trigger",
                 new: ["words": "stolen", "tags": "theft"],
@@ -48,7 +52,7 @@ import Testing
                 let sample = samples[section] ?? Sample(kind: String(section.dropLast()))
                 let name = "same-\(section)"
                 walked.insert(section)
-                if sample.kind == "reply" {
+                if sample.kind == "saved-reply" {
                     try await node.admin.directory.put(Team.with { $0.name = name })
                 } else {
                     try await node.admin.directory.put(

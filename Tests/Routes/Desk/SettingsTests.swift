@@ -12,41 +12,43 @@ import Testing
             let mia = try await openSettings(node)
             check(try mia.field("public-url").value, is: node.address)
             try await mia.submit([
-                "company-name": "Tallvik Fibre", "zone": "Europe/Stockholm",
+                "company-name": "Tallvik Fibre", "time-zone": "Europe/Stockholm",
                 "public-url": "tallvik.example/help",
             ])
-            mia.see("without a path", in: "#field-desk-address-error")
+            mia.see("without a path", in: "#field-public-url-error")
             check(try mia.field("company-name").value, is: "Tallvik Fibre")
             check(try await entry("settings", "company-name", node)["value"], is: "")
             try await mia.submit(["public-url": node.address, "reopen-window": "3"])
             mia.see("Saved", in: "main [role=status]")
             check(try await entry("settings", "company-name", node)["value"], is: "Tallvik Fibre")
-            check(try await entry("settings", "zone", node)["value"], is: "Europe/Stockholm")
+            check(try await entry("settings", "time-zone", node)["value"], is: "Europe/Stockholm")
             check(try await entry("settings", "reopen-window", node)["value"], is: "3d")
         }
     }
 
     @Test func aQueueGetsHoursAndTargetsAndKeepsAnotherAdminsChange() async throws {
         try await withNode { node in
-            try await node.set("zone", to: "Europe/Stockholm")
+            try await node.set("time-zone", to: "Europe/Stockholm")
             let mia = try await openSettings(node)
             try await mia.go("Queues", "Add queue")
             try await mia.submit(["name": "Kundtjänst Syd", "addresses": "syd@example.com"])
             try await mia.go("Kundtjänst Syd", "Business hours")
             try await mia.submit([
-                "hours": "weekly", "hours.sat": "on", "hours.sat.0.to": "07:00",
-                "holidays.0": "2030-12-25", "hours.source": "own", "holidays.source": "own",
+                "business-hours": "weekly", "business-hours.sat": "on",
+                "business-hours.sat.0.to": "07:00",
+                "holidays.0": "2030-12-25", "business-hours.source": "own",
+                "holidays.source": "own",
             ])
             mia.see("after the start", in: "[role=group][aria-label=Saturday] [role=alert]")
-            try await mia.submit(["hours.sat.0.to": "00:00"])
+            try await mia.submit(["business-hours.sat.0.to": "00:00"])
             try await mia.visit("/settings/slas?queue=kundtjanst-syd&back=/settings/teams")
             try await mia.submit([
-                "sla.all.resolution": "48", "sla.urgent.first_response": "30",
-                "sla.urgent.first_response.unit": "m", "sla.source": "own",
+                "sla-targets.all.resolution": "48", "sla-targets.urgent.first_response": "30",
+                "sla-targets.urgent.first_response.unit": "m", "sla-targets.source": "own",
             ])
             check(mia.address, is: "/settings/teams")
             var queue = try await entry("queue", "kundtjanst-syd", node)
-            check(queue["hours"], is: "mon-fri 08:00-17:00, sat 08:00-24:00")
+            check(queue["business_hours"], is: "mon-fri 08:00-17:00, sat 08:00-24:00")
             check(queue["holidays"], is: ["2030-12-25"])
             check(
                 queue["sla_targets"],
@@ -101,7 +103,7 @@ import Testing
             try await mia.go("Audit log")
             try await mia.press("Restore")
             let restored = try await entry("agent", "nils", node)
-            check(restored.pick("maximum", "teams"), is: [5, ["default"]])
+            check(restored.pick("case_limit", "teams"), is: [5, ["default"]])
             check(restored["skills"], is: ["billing-systems", "fibre"])
             check(restored["phones"], is: ["+46846500401", "201"])
 

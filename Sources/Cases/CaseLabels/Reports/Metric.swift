@@ -17,7 +17,8 @@ package enum Metric: String, CaseIterable, Sendable {
     case slaMet = "sla_met_percent"
     case csat = "csat_percent"
     case rating = "average_rating"
-    case ratingCount, unassigned, open, pending, backlog, replies
+    case ratingCount = "rating_count"
+    case unassigned, open, pending, backlog, replies
     case missedCalls = "missed_calls"
     case slaMissed = "sla_missed"
     case reviews

@@ -26,7 +26,7 @@ extension CaseClient.Cases {
     }
 
     /// Uploads a file and returns a token, which is valid for a day. Pass the token to
-    /// `CaseOperation.attaching` or put it in `CreateRequest.files`.
+    /// `CaseOperation.attaching` or put it in `CreateRequest.attachments`.
     ///
     /// If the case does not exist yet, omit `caseID`. Instead, set the idempotency key in `options`
     /// to the key that you will use for `create`.

@@ -96,7 +96,7 @@ import Testing
     @Test mutating func aBadArticleIsRefusedForItsField() {
         func long(_ count: Int) -> String { String(repeating: "x", count: count) }
         let commands = [
-            ("name", put { $0.name = "" }), ("name", put { $0.name = "a/b" }),
+            ("slug", put { $0.name = "" }), ("slug", put { $0.name = "a/b" }),
             ("title", put { $0.title = " " }), ("title", put { $0.title = long(257) }),
             ("language", put { $0.language = "Swedish" }),
             ("language", put { $0.language = "sv-" }),

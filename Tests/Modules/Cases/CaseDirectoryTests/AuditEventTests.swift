@@ -22,7 +22,7 @@ import Testing
         cluster.ask(.put(queue), key: "1")
         cluster.ask(.put(queue), key: "2")  // Changes nothing.
         cluster.ask(.put(louder), key: "3")
-        cluster.ask(.setSettings([NamedValue("zone", "Europe/Stockholm")]), key: "4")
+        cluster.ask(.setSettings([NamedValue("time-zone", "Europe/Stockholm")]), key: "4")
         cluster.ask(.remove(queue.id), key: "5")
         // Changes that the cluster makes itself are not audited.
         cluster.must(.put(TeamRecord(id: TeamID("a"))))

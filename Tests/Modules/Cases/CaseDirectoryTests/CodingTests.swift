@@ -23,7 +23,7 @@ import Testing
             learners: [NodeID(9)],
             configurationIndex: LogIndex(400)
         ),
-        .setSettings([NamedValue("night", "every 5s")]),
+        .setSettings([NamedValue("archive-time", "every 5s")]),
         .put(TeamRecord(id: TeamID("t"), title: "T")),
         .remove(TeamID("t")),
         .put(

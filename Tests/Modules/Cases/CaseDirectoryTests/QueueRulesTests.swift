@@ -10,11 +10,13 @@ import Testing
 @Suite(.short) struct QueueRulesTests {
     private static let billing = QueueID("billing")
     private static let company = [
-        NamedValue("sla", "first_response 4h, urgent first_response 30m"),
+        NamedValue("sla-targets", "first_response 4h, urgent first_response 30m"),
         NamedValue("alert-when-overdue", "on"),
-        NamedValue("hours", "mon-fri 08:00-17:00"), NamedValue("holidays", "2030-12-25"),
-        NamedValue("zone", "Europe/Stockholm"), NamedValue(QueueRules.offsetsName, "0:3600000"),
-        NamedValue("acknowledge", "on"), NamedValue("acknowledgement-text", "Hi {first_name}!"),
+        NamedValue("business-hours", "mon-fri 08:00-17:00"), NamedValue("holidays", "2030-12-25"),
+        NamedValue("time-zone", "Europe/Stockholm"),
+        NamedValue(QueueRules.offsetsName, "0:3600000"),
+        NamedValue("send-acknowledgement", "on"),
+        NamedValue("acknowledgement-text", "Hi {first_name}!"),
         NamedValue("remind-after", "2d"), NamedValue("reminder-text", "Well?"),
         NamedValue("no-reply-timeout", "5d"),
     ]
@@ -56,7 +58,7 @@ import Testing
     }
 
     @Test func aQueueWithoutTargetsSortsByThoseOfTheOthers() throws {
-        let state = try cluster(overriding: [NamedValue("sla", "none")]).state
+        let state = try cluster(overriding: [NamedValue("sla-targets", "none")]).state
         let service = try #require(state.service[Self.billing])
         #expect(service.levels.isEmpty)
         #expect(service.standInLevels == state.settings.rules.service.levels)
@@ -65,8 +67,9 @@ import Testing
     @Test func aBadRuleIsRefusedUnderItsSettingsName() {
         var cluster = TestCluster.founded()
         let bad = [
-            "sla": "resolution 1h, resolution 2h", "hours": "weekdays", "holidays": "Christmas",
-            "acknowledge": "yes", "remind-after": "91d", "no-reply-timeout": "never",
+            "sla-targets": "resolution 1h, resolution 2h", "business-hours": "weekdays",
+            "holidays": "Christmas",
+            "send-acknowledgement": "yes", "remind-after": "91d", "no-reply-timeout": "never",
         ]
         for (name, value) in bad {
             let refusal = cluster.apply(.setSettings([NamedValue(name, value)])).refusal

@@ -79,7 +79,7 @@ import Testing
             ("statuses", SavedView(name: "A", statuses: [.deleted])),
             ("queue", SavedView(name: "A", queue: "none")),
             ("assignee", SavedView(name: "A", assignee: "none")),
-            ("words", SavedView(name: "A", query: String(repeating: "a", count: 257))),
+            ("query", SavedView(name: "A", query: String(repeating: "a", count: 257))),
             ("order", SavedView(name: "A", order: .queue)),
         ]
         for (field, view) in views {

@@ -11,8 +11,10 @@ import Testing
         let rendered = ClusterSettings().rendered.map { "\($0.name)=\($0.value)" }
         #expect(
             rendered == [
-                "reopen-window=7d", "night=02:00", "zone=Etc/UTC", "hours=always",
-                "holidays=none", "sla=none", "alert-when-overdue=off", "acknowledge=off",
+                "reopen-window=7d", "archive-time=02:00", "time-zone=Etc/UTC",
+                "business-hours=always",
+                "holidays=none", "sla-targets=none", "alert-when-overdue=off",
+                "send-acknowledgement=off",
                 "acknowledgement-text=", "remind-after=never", "reminder-text=",
                 "no-reply-timeout=7d",
                 "key-retention=1d",
@@ -42,8 +44,8 @@ import Testing
         var cluster = TestCluster.founded()
         cluster.must(
             .setSettings([
-                NamedValue("reopen-window", "10s"), NamedValue("night", "every 5s"),
-                NamedValue("zone", "Europe/Stockholm"), NamedValue("key-retention", "48h"),
+                NamedValue("reopen-window", "10s"), NamedValue("archive-time", "every 5s"),
+                NamedValue("time-zone", "Europe/Stockholm"), NamedValue("key-retention", "48h"),
                 NamedValue("feed-retention", "1h"), NamedValue("country-code", "46"),
             ])
         )
@@ -60,17 +62,20 @@ import Testing
                 == settings
         )
         #expect(try cluster.reloaded().settings == settings)
-        cluster.must(.setSettings([NamedValue("night", "")]))
+        cluster.must(.setSettings([NamedValue("archive-time", "")]))
         #expect(cluster.state.settings.archiveTime == .daily(minute: 120))
         #expect(cluster.state.settings.reopenWindow == .seconds(10))
     }
 
     @Test(arguments: [
         ("reopen-window", "0s"), ("reopen-window", "366d"), ("reopen-window", "soon"),
-        ("reopen-window", "-1s"), ("night", "24:00"), ("night", "2:00"), ("night", "02:60"),
-        ("night", "every 0s"), ("night", "every 1500ms"), ("night", "every 8d"),
-        ("night", "every"), ("night", "0a:00"), ("zone", "../etc/passwd"), ("zone", "/etc"),
-        ("zone", "Europe/Sto ckholm"), ("key-retention", "23h"), ("feed-retention", "91d"),
+        ("reopen-window", "-1s"), ("archive-time", "24:00"), ("archive-time", "2:00"),
+        ("archive-time", "02:60"),
+        ("archive-time", "every 0s"), ("archive-time", "every 1500ms"),
+        ("archive-time", "every 8d"),
+        ("archive-time", "every"), ("archive-time", "0a:00"), ("time-zone", "../etc/passwd"),
+        ("time-zone", "/etc"),
+        ("time-zone", "Europe/Sto ckholm"), ("key-retention", "23h"), ("feed-retention", "91d"),
         ("default-queue", "a b"), ("country-code", "046"), ("country-code", "4a"),
         ("country-code", "1234"), ("staff-rate", "0"), ("requester-rate", "fast"),
         ("requester-rate", "1000001"), ("trusted-email-server", "mx.example.com;"),

@@ -176,7 +176,7 @@ import Testing
         #expect(Role(label: "ai-agent") == .aiAgent)
         #expect(LinkKind.followUpOf.label == "follow-up-of")
         #expect(SubmitOutcome.followUp.label == "follow-up")
-        #expect(EntryKind.reply.label == "comment")
+        #expect(EntryKind.reply.label == "reply")
     }
 
     @Test func errorDescriptionIncludesTheIdempotencyKey() {

@@ -31,7 +31,7 @@ import WebPages
     private var settings: SettingTexts {
         var all = Dictionary(ClusterSettings().rendered.map { ($0.name, $0.value) }) { $1 }
         all["default-queue"] = "support"
-        (all["night"], all["public-url"]) = ("every 5s", "https://a.example")
+        (all["archive-time"], all["public-url"]) = ("every 5s", "https://a.example")
         return all
     }
 
@@ -126,15 +126,21 @@ import WebPages
     }
 
     @Test(arguments: [
-        (["hours": "always"], "always"), (["hours.source": "company"], ""),
-        (["hours.wed": ""], "mon-tue 08:00-12:00 13:00-17:00, thu-fri 08:00-12:00 13:00-17:00"),
-        (["hours.mon.1.from": "12:00"], "mon 08:00-17:00, tue-fri 08:00-12:00 13:00-17:00"),
+        (["business-hours": "always"], "always"), (["business-hours.source": "company"], ""),
         (
-            ["hours.sun": "on", "hours.sun.0.to": "00:00"],
+            ["business-hours.wed": ""],
+            "mon-tue 08:00-12:00 13:00-17:00, thu-fri 08:00-12:00 13:00-17:00"
+        ),
+        (
+            ["business-hours.mon.1.from": "12:00"],
+            "mon 08:00-17:00, tue-fri 08:00-12:00 13:00-17:00"
+        ),
+        (
+            ["business-hours.sun": "on", "business-hours.sun.0.to": "00:00"],
             "mon-fri 08:00-12:00 13:00-17:00, sun 08:00-24:00"
         ),
         (
-            ["hours.fri.2.from": "06:00", "hours.fri.2.to": "07:00"],
+            ["business-hours.fri.2.from": "06:00", "business-hours.fri.2.to": "07:00"],
             "mon-thu 08:00-12:00 13:00-17:00, fri 06:00-07:00 08:00-12:00 13:00-17:00"
         ),
     ])
@@ -146,9 +152,16 @@ import WebPages
     @Test func targetsAreShownInHoursAndKeepTheirNeighbours() {
         let editor = slas.editor(of: support)
         let form = editor.form(.english)
-        #expect([form["sla.all.resolution"], form["sla.all.resolution.unit"]] == ["48", "h"])
-        let entry = submit(["sla.low.next_response": "8", "sla.all.resolution": ""], to: editor)
-            .entry
+        #expect(
+            [form["sla-targets.all.resolution"], form["sla-targets.all.resolution.unit"]] == [
+                "48", "h",
+            ]
+        )
+        let entry = submit(
+            ["sla-targets.low.next_response": "8", "sla-targets.all.resolution": ""],
+            to: editor
+        )
+        .entry
         #expect(
             entry
                 == support { $0[.slaTargets] = "urgent first_response 90s, low next_response 8h" }
@@ -166,11 +179,11 @@ import WebPages
             #expect(Array(form.errors.keys) == [refused] && form.values[name] == typed)
             #expect(editor.fields(form).text.contains(#"id="field-\#(refused)-error""#))
         }
-        refuse(hours.editor(of: support), "hours.mon.0.to", "07:00")
-        refuse(hours.editor(of: support), "hours.mon.1.from", "11:00")
+        refuse(hours.editor(of: support), "business-hours.mon.0.to", "07:00")
+        refuse(hours.editor(of: support), "business-hours.mon.1.from", "11:00")
         refuse(hours.editor(of: support), "holidays.0", "2027-02-29")
-        refuse(slas.editor(of: support), "sla.all.resolution", "1.5")
-        refuse(slas.editor(of: support), "sla.all.resolution", "2161")
+        refuse(slas.editor(of: support), "sla-targets.all.resolution", "1.5")
+        refuse(slas.editor(of: support), "sla-targets.all.resolution", "2161")
         refuse(queues.editor(of: support), "addresses", "help@example.com\nhelp")
         refuse(queues.editor(of: support), "name", " ")
         refuse(queues.editor(of: nil), "name", "SUPPORT")

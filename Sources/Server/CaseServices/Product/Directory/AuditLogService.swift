@@ -192,7 +192,7 @@ extension SystemRecord {
             [
                 "display_name": article.title, "language": article.language,
                 "public": article.isPublic ? "true" : "", "version": "\(article.version)",
-                "automatic": article.aiApproved ? "true" : "",
+                "ai_approved": article.aiApproved ? "true" : "",
                 "question_count": article.questions.isEmpty ? "" : "\(article.questions.count)",
             ].filter { !$0.value.isEmpty }
         case .queue(let queue):

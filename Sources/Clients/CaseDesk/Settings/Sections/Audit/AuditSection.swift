@@ -162,7 +162,7 @@ extension AuditPages {
         let labels: KeyValuePairs<String, String> = [
             "name": t("Name"), "statuses": t("Status"), "priority": t("Priority"),
             "queue": t("Queue"), "assignee": t("Assignee"), "tag": t("Tag"),
-            "channel": t("Channel"), "words": t("Words"), "order": t("Sort"),
+            "channel": t("Channel"), "query": t("Words"), "order": t("Sort"),
         ]
         return AuditDescriptions.Details(labels: labels.map { AuditLabel($0.key, $0.value) })
     }
@@ -182,7 +182,7 @@ extension AuditPages {
             AuditLabel("version", t("Version")),
             AuditLabel("question_count", t("Example questions")),
             AuditLabel("public", t("Public"), Toggle()),
-            AuditLabel("automatic", t("The AI agent may offer it"), Toggle()),
+            AuditLabel("ai_approved", t("The AI agent may offer it"), Toggle()),
         ])
     }
 

@@ -13,7 +13,7 @@ extension SettingsSection {
     )
 }
 
-/// The sender and the signature of emails, the mail relay, and the senders to trust.
+/// The sender and the signature of emails, the email relay, and the senders to trust.
 struct EmailPages: SettingsFormPages {
     let request: SettingsRequest
     let settings: SettingTexts
@@ -29,7 +29,7 @@ struct EmailPages: SettingsFormPages {
             groups: [
                 .init(properties: sender, footer: preview),
                 .init(properties: [satisfaction]),
-                .init(title: t("Mail relay"), isFolded: true, properties: relay),
+                .init(title: t("Email relay"), isFolded: true, properties: relay),
                 .init(title: t("Trusted senders"), isFolded: true, properties: trust),
             ]
         )
@@ -40,7 +40,7 @@ struct EmailPages: SettingsFormPages {
         return switch said.field {
         case "signature": t.markup("\(who) changed the company's signature.")
         case "sender-name": t.markup("\(who) changed the sender name.")
-        case "email-relay": t.markup("\(who) changed the mail relay.")
+        case "email-relay": t.markup("\(who) changed the email relay.")
         default: nil
         }
     }
@@ -95,7 +95,7 @@ struct EmailPages: SettingsFormPages {
         [
             setting(
                 "email-relay",
-                t("Mail relay"),
+                t("Email relay"),
                 RelayControl(),
                 hint: t("It sends the email of queues that have no connected mailbox.")
             ),
@@ -145,7 +145,7 @@ struct EmailPages: SettingsFormPages {
     }
 }
 
-/// The mail relay: an SMTP server, or a folder that gets the emails as files.
+/// The email relay: an SMTP server, or a folder that gets the emails as files.
 struct RelayControl: Control {
     private static let schemes = ["smtp", "smtps"]
 

@@ -41,7 +41,7 @@ struct GeneralPages: SettingsFormPages {
         return switch said.field {
         case "company-name": t.markup("\(who) changed the company name.")
         case "public-url": t.markup("\(who) changed the public address.")
-        case "zone": t.markup("\(who) changed the time zone.")
+        case "time-zone": t.markup("\(who) changed the time zone.")
         case "default-queue": t.markup("\(who) changed the default queue.")
         default: nil
         }
@@ -71,7 +71,7 @@ struct GeneralPages: SettingsFormPages {
                 )
             ),
             setting(
-                "zone",
+                "time-zone",
                 t("Time zone"),
                 Choice.zones,
                 hint: t("Business hours and reports go by it.")

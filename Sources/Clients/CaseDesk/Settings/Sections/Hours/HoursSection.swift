@@ -28,7 +28,7 @@ struct HoursPages: RulePages {
     static func sentence(_ said: AuditSentence) -> HTML? {
         let (t, who) = (said.t, said.who)
         return switch said.field {
-        case "hours": t.markup("\(who) changed the company's business hours.")
+        case "business-hours": t.markup("\(who) changed the company's business hours.")
         default: nil
         }
     }

@@ -114,7 +114,7 @@ struct MailboxForm {
             let names = [
                 "client_id": "client", "client_secret": "secret", "smtp_user": "smtp-user",
                 "smtp_password": "smtp-password", "authorize_url": "authorize",
-                "token_url": "token", "name": "provider",
+                "token_url": "token", "name": "provider", "email": "address",
             ]
             return form.reject(error, fields: names)
         }
@@ -130,7 +130,7 @@ struct MailboxForm {
             form.reject(name, t("Enter an address that begins with \("https://")."))
         case ("queue", _) where error.kind == .exists:
             form.reject("queue", t("Another queue has this address. Remove it there first."))
-        case ("address", _) where error.kind == .inUse:
+        case ("email", _) where error.kind == .inUse:
             form.reject("address", t("A teammate signs in with this address."))
         default: break
         }
@@ -177,7 +177,7 @@ struct MailboxForm {
     }
 
     private var signIn: [HTML] {
-        let relayHint = hasRelay ? t("Leave it empty to send through the mail relay.") : ""
+        let relayHint = hasRelay ? t("Leave it empty to send through the email relay.") : ""
         let servers = [
             field(
                 "imap",
@@ -224,7 +224,7 @@ struct MailboxForm {
             fields.append(field("smtp-password", t("Password for sending"), "password"))
         }
         if hasRelay {
-            fields.append(form.field("relay", t("Send through the mail relay"), .checkbox).html)
+            fields.append(form.field("relay", t("Send through the email relay"), .checkbox).html)
         }
         return fields
     }

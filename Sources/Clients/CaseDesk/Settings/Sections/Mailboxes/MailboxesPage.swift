@@ -106,7 +106,7 @@ struct MailboxesPage {
 
     private var refusedSection: HTML? {
         guard let refused else {
-            return SettingsPage.failure(t("The refused emails can't be listed just now."))
+            return SettingsPage.failure(t("The rejected emails can't be listed just now."))
         }
         guard !refused.isEmpty else { return nil }
         let table = Table(

@@ -66,6 +66,7 @@ extension AccountPages {
                 label: t("Most cases at a time"),
                 control: NumberControl(1...Int(SystemLimits.caseLimitMax), empty: "0"),
                 hint: t("Automatic assignment stops there. Leave it empty for \(usual)."),
+                apiNames: ["case_limit"],
                 read: { "\($0.caseLimit)" },
                 write: { $0.caseLimit = UInt32($1) ?? 0 }
             ),

@@ -56,7 +56,7 @@ struct PeoplePages: AccountPages {
     private var tokensOnDisk: HTML {
         let found = tokens.filter { $0.kind == .node && $0.user != session.me.name }
         let rows = found.map { token -> HTML in
-            let assignee = staff.first { $0.name == token.user }?.title ?? token.user
+            let holder = staff.first { $0.name == token.user }?.title ?? token.user
             let revoke: HTML? =
                 session.me.role == .admin
                 ? SettingsPage.button(
@@ -65,7 +65,7 @@ struct PeoplePages: AccountPages {
                     ["id": token.id]
                 ) : nil
             let words = t.markup(
-                "The account \(SettingsPage.name(assignee)) is your emergency way in when email is down. Its token is in a file on the server, and anybody who can read that file can sign in."
+                "The account \(SettingsPage.name(holder)) is your emergency way in when email is down. Its token is in a file on the server, and anybody who can read that file can sign in."
             )
             return #"<div class="row"><p class="soft">\#(words)</p>\#(revoke)</div>"#
         }

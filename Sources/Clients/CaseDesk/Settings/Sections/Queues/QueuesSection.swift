@@ -89,7 +89,7 @@ struct QueuePages: EntryPages {
         return switch said.field {
         case "display_name": t.markup("\(who) renamed the queue \(what).")
         case "signature": t.markup("\(who) changed the signature of the queue \(what).")
-        case "hours": t.markup("\(who) changed the business hours of the queue \(what).")
+        case "business_hours": t.markup("\(who) changed the business hours of the queue \(what).")
         case "holidays": t.markup("\(who) changed the holidays of the queue \(what).")
         case "sla_targets": t.markup("\(who) changed the SLA targets of the queue \(what).")
         case "addresses": t.markup("\(who) changed the addresses of the queue \(what).")

@@ -7,7 +7,7 @@ import WebPages
 
 extension SettingsSection {
     static let replies = SettingsSection(
-        "replies",
+        "saved-replies",
         in: .workflow,
         title: Phrase("Saved replies and macros"),
         summary: Phrase(

@@ -36,7 +36,7 @@ struct RetentionPages: SettingsFormPages {
     private var cases: [Property<SettingTexts>] {
         [
             setting(
-                "night",
+                "archive-time",
                 t("Archive closed cases every night at"),
                 TimeOfDay(),
                 invalid: t("Enter a time of day.")

@@ -55,20 +55,20 @@ struct SLAPages: RulePages {
 
     var queueProperties: [Property<Queue>] {
         let supervisors = staff.filter { $0.role == .supervisor }.map { ($0.name, $0.title) }
-        let helpers = Property<Queue>(
-            "helpers",
+        let alerted = Property<Queue>(
+            "supervisors",
             t("Supervisors to alert"),
             Choices(options: supervisors),
             \.supervisors,
             hint: t("If none is chosen, all supervisors of the queue's team are alerted.")
         )
-        return supervisors.isEmpty ? [] : [helpers]
+        return supervisors.isEmpty ? [] : [alerted]
     }
 
     static func sentence(_ said: AuditSentence) -> HTML? {
         let (t, who) = (said.t, said.who)
         return switch said.field {
-        case "sla": t.markup("\(who) changed the company's SLA targets.")
+        case "sla-targets": t.markup("\(who) changed the company's SLA targets.")
         default: nil
         }
     }

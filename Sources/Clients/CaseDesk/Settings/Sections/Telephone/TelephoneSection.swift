@@ -62,13 +62,13 @@ struct TelephonePages: SectionPages {
     /// Issues a token to the phone system's channel, which is added first if there is none.
     private static func newToken(_ calls: SettingsCalls) async throws -> String {
         let staff = try await calls.staff()
-        var assignee = staff.first { $0.role == .intake && $0.name.hasPrefix(channel) }
-        if assignee == nil {
+        var holder = staff.first { $0.role == .intake && $0.name.hasPrefix(channel) }
+        if holder == nil {
             // The identifier follows from the English name, so that it is found in any language.
             let new = User.with { ($0.displayName, $0.role) = ("Phone system", .intake) }
-            assignee = try await calls.add(new, among: staff)
+            holder = try await calls.add(new, among: staff)
         }
-        let name = try DeskRoutes.found(assignee).name
+        let name = try DeskRoutes.found(holder).name
         return try await calls.directory.issueToken(for: name, options: calls.options).secret
     }
 
@@ -83,19 +83,19 @@ struct TelephonePages: SectionPages {
     }
 
     private var webhook: HTML {
-        let assignees = staff.filter { $0.role == .intake }
-        let assignee = assignees.first { assignee in
-            assignee.name.hasPrefix(Self.channel)
-                && tokens.contains { $0.user == assignee.name }
+        let holders = staff.filter { $0.role == .intake }
+        let holder = holders.first { holder in
+            holder.name.hasPrefix(Self.channel)
+                && tokens.contains { $0.user == holder.name }
         }
-        let manage = assignee.map {
+        let manage = holder.map {
             #"<a class="button" href="\#(url(of: .integrations, named: $0.name))">\#(t("Revoke a URL"))</a>"#
                 as HTML
         }
         let create = SettingsPage.button(
-            assignee == nil ? t("Create webhook URL") : t("Create another URL"),
+            holder == nil ? t("Create webhook URL") : t("Create another URL"),
             action: url(),
-            look: assignee == nil ? "primary" : ""
+            look: holder == nil ? "primary" : ""
         )
         let shown: HTML =
             secret.map { secret in

@@ -104,8 +104,8 @@ struct TokenPages: SectionPages {
     }
 
     private var table: Table {
-        let assignees = Dictionary(staff.map { ($0.name, $0.title) }) { $1 }
-        let listed = tokens.filter { $0.kind == .access && assignees[$0.user] != nil }.sorted {
+        let holders = Dictionary(staff.map { ($0.name, $0.title) }) { $1 }
+        let listed = tokens.filter { $0.kind == .access && holders[$0.user] != nil }.sorted {
             $0.createdAtMs > $1.createdAtMs
         }
         return Table(
@@ -117,7 +117,7 @@ struct TokenPages: SectionPages {
             rows: listed.prefix(Self.rowsMax).map { token in
                 [
                     SettingsPage.name(token.name.isEmpty ? token.id : token.name),
-                    SettingsPage.name(assignees[token.user] ?? ""),
+                    SettingsPage.name(holders[token.user] ?? ""),
                     Frame.time(token.createdAtMs),
                     token.expiresAtMs == 0
                         ? "\(t("Never"))" : Frame.time(token.expiresAtMs, .short),
@@ -222,13 +222,13 @@ extension TokenPages {
         guard let token = said.change.token else {
             return t.markup("\(who) created or revoked a customer's token.")
         }
-        let assignee = said.person(token.user)
+        let holder = said.person(token.user)
         return switch (token.kind, said.change.added) {
-        case (.signIn, true): t.markup("\(who) created a sign-in link for \(assignee).")
-        case (.signIn, false): t.markup("\(who) revoked a sign-in link of \(assignee).")
-        case (.session, _): t.markup("\(who) ended a session of \(assignee).")
-        case (_, true): t.markup("\(who) created a token for \(assignee).")
-        case (_, false): t.markup("\(who) revoked a token of \(assignee).")
+        case (.signIn, true): t.markup("\(who) created a sign-in link for \(holder).")
+        case (.signIn, false): t.markup("\(who) revoked a sign-in link of \(holder).")
+        case (.session, _): t.markup("\(who) ended a session of \(holder).")
+        case (_, true): t.markup("\(who) created a token for \(holder).")
+        case (_, false): t.markup("\(who) revoked a token of \(holder).")
         }
     }
 }
