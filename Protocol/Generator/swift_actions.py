@@ -92,7 +92,6 @@ class Action:
     def __init__(self, member):
         self.member, self.name, self.row = member, member.name, option(member.described, "action")
         self.label = member.described.name.replace("_", "-")
-        self.verb = self.row.verb or self.label
         self.command = f"{self.name[0].upper()}{self.name[1:]}Verb"
         self.arguments = [a for a in (Argument(field, self) for field in member.target.fields) if a.option]
         self.text = next((a for name in TEXTS for a in self.arguments if a.name == name), None)
@@ -125,8 +124,8 @@ class Action:
 
     def casectl(self):
         abstract, *rest = paragraphs(self.member.doc)
-        examples = "".join(f"\n  casectl case {self.verb} ID {example}" for example in self.row.example)
-        texts = {"commandName": self.verb, "abstract": abstract, "discussion": "\n\n".join(rest + ["EXAMPLES" + examples] * bool(examples))}
+        examples = "".join(f"\n  casectl case {self.label} ID {example}" for example in self.row.example)
+        texts = {"commandName": self.label, "abstract": abstract, "discussion": "\n\n".join(rest + ["EXAMPLES" + examples] * bool(examples))}
         body = listed("static let configuration = CommandConfiguration(", [f"{name}: {literal(text)}" for name, text in texts.items() if text])
         if text := self.text:
             help = paragraphs(text.field.doc)[0] if text.option == text.name else f"The {text.option}."
@@ -140,14 +139,8 @@ class Action:
         if len(texts := ["text.given" if a is text else a.name for a in self.arguments if a.is_text]) > 1:
             body += [f"func validate() throws {{ try Texts.checkStandardInput({', '.join(texts)}) }}"]
         call = self.call(lambda a: "try text.read()" if a is text else a.from_option())
-        body += block("func action() throws -> CaseOperation {", [call + ".inCopy(copies)" * self.row.copies])
+        body += block("func action() throws -> CaseOperation {", [call + ".copying(copies)" * self.row.copies])
         return block(f"struct {self.command}: CaseVerb{', TextCommand' * bool(text)} {{", body)
-
-    def former_names(self):
-        """The names in the protocol, which casectl accepts too, and today's."""
-        pairs = [(self.label, self.verb)] * bool(self.row.verb) + [(f"{self.verb} --file", "--attach")] * self.row.files
-        pairs += [(f"{self.verb} --{a.option}", "--text") for a in self.arguments if a is self.text and a.option != "text"]
-        return [f'"case {old}": "{new}"' for old, new in pairs]
 
     def button(self):
         b = self.row.button
@@ -186,8 +179,7 @@ def sources():
     groups = [f'CommandGroup(name: "{group}", subcommands: [{", ".join(a.command + ".self" for a in actions if a.row.group == group)}])'
               for group in dict.fromkeys(a.row.group for a in actions)]
     yield file("casectl", ["ArgumentParser", "CaseClient"],
-               block("extension CaseCommand {", listed("static let verbs = [", groups, "]")
-                     + listed("static let formerNames = [", [name for a in actions for name in a.former_names()], "]")), *(a.casectl() for a in actions))
+               block("extension CaseCommand {", listed("static let verbs = [", groups, "]")), *(a.casectl() for a in actions))
     buttons = [a.button() for a in sorted(actions, key=lambda a: a.row.button.order) if a.row.HasField("button")]
     yield file("CaseDesk", ["Translations"], block("extension ActionButton {", listed("static let all = [", buttons, "]")))
     checks = ['case nil: throw RequestError("action", "is required, or is not known here")', *(a.check() for a in actions)]

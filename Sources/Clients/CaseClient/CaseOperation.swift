@@ -27,13 +27,13 @@ extension CaseOperation {
         return CaseOperation(wire)
     }
 
-    /// Changes the CC list of a reply, question or solution. The customer's CC recipients are
+    /// Changes the Cc list of a reply, question or solution. The customer's Cc recipients are
     /// included by default.
     /// - Parameters:
     ///   - added: the email addresses to add.
     ///   - removed: the email addresses to remove.
-    /// - Returns: a copy of the action with these CC changes.
-    public func inCopy(to added: [String], without removed: [String] = []) -> CaseOperation {
+    /// - Returns: a copy of the action with these Cc changes.
+    public func withCc(_ added: [String], removing removed: [String] = []) -> CaseOperation {
         var wire = wire
         wire.cc = added
         wire.removeCc = removed
@@ -42,7 +42,7 @@ extension CaseOperation {
 
     /// Sends a reply, question or solution to these addresses in Bcc too. Only staff can read
     /// them, and later replies do not go to them. Cc and Bcc together have at most 20 addresses.
-    public func inBlindCopy(to addresses: [String]) -> CaseOperation {
+    public func withBcc(_ addresses: [String]) -> CaseOperation {
         var wire = wire
         wire.bcc = addresses
         return CaseOperation(wire)
@@ -56,7 +56,7 @@ extension CaseOperation {
         return CaseOperation(wire)
     }
 
-    /// Copies a reply, question or solution only to the addresses that `inCopy` added. Use it to
+    /// Copies a reply, question or solution only to the addresses that `withCc` added. Use it to
     /// send to exactly the recipients that a person has seen, whatever arrived meanwhile.
     public func replacingCc() -> CaseOperation {
         var wire = wire

@@ -42,10 +42,10 @@ extension CreateRequest {
     }
 
     /// A case that staff enter for a customer.
-    package static func entered(_ message: String, asAssignee: Bool = false) -> CreateRequest {
+    package static func entered(_ message: String, assignToMe: Bool = false) -> CreateRequest {
         var draft = saying(message, title: message)
         draft.requester = .init(name: "Anna")
-        draft.assignToMe = asAssignee
+        draft.assignToMe = assignToMe
         return draft
     }
 }

@@ -59,7 +59,7 @@ package final class ReplyLoad: Sendable {
         while workers.count < count {
             let creations = (workers.count..<count).map { _ in
                 Task {
-                    try await client.cases.create(.entered("a worker's case", asAssignee: true))
+                    try await client.cases.create(.entered("a worker's case", assignToMe: true))
                 }
             }
             for creation in creations {

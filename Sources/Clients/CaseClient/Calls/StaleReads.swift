@@ -51,7 +51,7 @@ extension CaseClient.Cases {
         _ caseID: CaseID,
         after number: UInt64 = 0,
         pageSize: UInt32 = 0,
-        wholeTexts: Bool = false,
+        includeQuoted: Bool = false,
         ageMax: Duration? = nil,
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> StaleResult<ListEntriesResponse> {
@@ -59,7 +59,7 @@ extension CaseClient.Cases {
         request.caseID = caseID
         request.afterEntry = number
         request.pageSize = pageSize
-        request.includeQuoted = wholeTexts
+        request.includeQuoted = includeQuoted
         return try await stale(CasesMethods.listEntries, request, ageMax, options)
     }
 

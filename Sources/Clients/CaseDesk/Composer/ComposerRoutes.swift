@@ -110,7 +110,7 @@ extension DeskRoutes {
         let team = queues.first { $0.name == values["queue"] }?.team
         do {
             let caseID = try await client.cases.create(
-                new.request(asAssignee: team.map { session.hasView(ofTeam: $0) } ?? true),
+                new.request(assignToMe: team.map { session.hasView(ofTeam: $0) } ?? true),
                 options: CaseCallOptions(idempotencyKey: values["key"], token: session.token)
             ).id
             // The new case may be in another team's queue, where the user cannot see it.

@@ -57,7 +57,7 @@ struct NewCaseForm: Sendable {
         form.reject("", form.t("Email is not set up yet. An admin connects a mailbox in Settings."))
     }
 
-    func request(asAssignee: Bool) -> CreateRequest {
+    func request(assignToMe: Bool) -> CreateRequest {
         .with {
             $0.title = form["title"]
             $0.message = form.values["text"]
@@ -66,7 +66,7 @@ struct NewCaseForm: Sendable {
             $0.fields = fields.map { NamedValue($0.name, form[Self.input(of: $0)]) }
                 .filter { !$0.value.isEmpty }
             $0.attachments = form.values.files
-            $0.assignToMe = asAssignee
+            $0.assignToMe = assignToMe
             $0.send = isEmail
             if isEmail { $0.channel = .email }
             ($0.cc, $0.bcc) = (copies?.cc ?? [], copies?.bcc ?? [])

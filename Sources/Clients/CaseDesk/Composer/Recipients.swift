@@ -105,12 +105,12 @@ struct Recipients {
 extension CaseOperation {
     /// Returns this operation with the Cc recipients that the form showed or that were `typed`, and
     /// no others.
-    func inCopy(_ form: FormValues, adding typed: [String] = []) -> CaseOperation {
+    func copying(_ form: FormValues, adding typed: [String] = []) -> CaseOperation {
         let chosen = Recipients.chosen(in: form)
         let added = chosen + typed.filter { !chosen.contains($0) }
         guard form.given(Recipients.shown) != nil else {
-            return inCopy(to: added, without: form.all(Recipients.without))
+            return withCc(added, removing: form.all(Recipients.without))
         }
-        return inCopy(to: added).replacingCc()
+        return withCc(added).replacingCc()
     }
 }

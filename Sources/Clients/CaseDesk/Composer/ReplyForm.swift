@@ -77,8 +77,8 @@ struct ReplyForm: Sendable {
     private func completing(_ operation: CaseOperation) -> CaseOperation {
         let values = form.values
         guard let copies else { return operation.attaching(values.files) }
-        return operation.attaching(values.files).inCopy(values, adding: copies.cc)
-            .inBlindCopy(to: copies.bcc).using(ArticleFields.use(in: values))
+        return operation.attaching(values.files).copying(values, adding: copies.cc)
+            .withBcc(copies.bcc).using(ArticleFields.use(in: values))
     }
 
     func collisionCheck(by writer: String) -> CollisionCheck {

@@ -66,7 +66,7 @@ struct ActionRequest {
         return [ActionName.reply.slug, "request-info", ActionName.resolve.slug].contains(
             name
         )
-            ? action?.inCopy(form) : action
+            ? action?.copying(form) : action
     }
 }
 

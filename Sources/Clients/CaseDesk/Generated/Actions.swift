@@ -4,7 +4,7 @@ import Translations
 
 extension ActionButton {
     static let all = [
-        ActionButton(action: "undo-transfer", label: Phrase("Take back"), icon: .undo, key: "", fields: [], isNext: true, opensNextCase: false, actsAtOnce: false),
+        ActionButton(action: "undo-transfer", label: Phrase("Undo transfer"), icon: .undo, key: "", fields: [], isNext: true, opensNextCase: false, actsAtOnce: false),
         ActionButton(action: "undo-merge", label: Phrase("Undo merge"), icon: .undo, key: "", fields: [], isNext: true, opensNextCase: false, actsAtOnce: false),
         ActionButton(action: "accept", label: Phrase("Accept"), icon: .check, key: "A", fields: [], isNext: true, opensNextCase: false, actsAtOnce: false),
         ActionButton(action: "reopen", label: Phrase("Reopen"), icon: .undo, key: "O", fields: [.reason], isNext: true, opensNextCase: false, actsAtOnce: true),

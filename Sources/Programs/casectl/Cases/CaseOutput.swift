@@ -89,7 +89,7 @@ extension Session {
             lines.add("review", "\(review.rating) \(review.comment)")
         }
         if let survey = record.satisfactionRating {
-            lines.add("survey", "\(survey.rating) \(survey.text)")
+            lines.add("rating", "\(survey.rating) \(survey.text)")
         }
         if let call = record.call {
             let parts = [
@@ -99,7 +99,7 @@ extension Session {
             ]
             lines.add("call", parts.filter { !$0.isEmpty }.joined(separator: ", "))
         }
-        if record.hasUnreadFeedback { lines.add("unread", "the customer's last words") }
+        if record.hasUnreadFeedback { lines.add("unread", "the customer's feedback") }
         lines.add("entries", "\(record.entryCount)")
         return lines.text
     }

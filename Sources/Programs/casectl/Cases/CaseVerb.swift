@@ -36,8 +36,8 @@ struct CcOptions: ParsableArguments {
 }
 
 extension CaseOperation {
-    func inCopy(_ options: CcOptions) -> CaseOperation {
-        inCopy(to: options.cc, without: options.removeCc).inBlindCopy(to: options.bcc)
+    func copying(_ options: CcOptions) -> CaseOperation {
+        withCc(options.cc, removing: options.removeCc).withBcc(options.bcc)
     }
 }
 

@@ -8,7 +8,7 @@ struct CreateCommand: AsyncParsableCommand, TextCommand {
         discussion: """
             EXAMPLES
               casectl case create "The door is stuck" --requester-name "Eva Lind"
-              casectl case create - --assign-to-me --channel call --requester-name "Eva"
+              casectl case create - --assign-to-me --channel phone --requester-name "Eva"
               casectl case create "Again" --requester-name Ann --link follow-up-of:ID
             """
     )
@@ -45,7 +45,10 @@ struct CreateCommand: AsyncParsableCommand, TextCommand {
     @Option(help: "The requester's number, as +46701234567.")
     var requesterPhone: String = ""
 
-    @Option(help: "How it came in: email, chat, call or api.", transform: CaseChannel.parse)
+    @Option(
+        help: "How it came in: email, chat, phone, web-form or api.",
+        transform: CaseChannel.parse
+    )
     var channel: CaseChannel?
 
     @Option(help: "A channel detail, such as number=+468123456. Repeatable.")

@@ -17,7 +17,7 @@ struct ReplyVerb: CaseVerb {
     @Option(
         help: .init(
             "Add this public article's text and link after your own text, which is then optional.",
-            valueName: "name"
+            valueName: "slug"
         )
     )
     var article: String?
@@ -50,7 +50,7 @@ struct ReplyVerb: CaseVerb {
     private func operation(_ text: String) -> CaseOperation {
         let reply: CaseOperation =
             fromCustomer ? .reply(text, fromCustomer: true) : .reply(text, keepOpen: keepOpen)
-        return reply.inCopy(copies)
+        return reply.copying(copies)
     }
 
     private func quoting(_ name: String, _ session: Session) async throws -> CaseOperation {
@@ -98,7 +98,7 @@ struct SendLaterVerb: AsyncParsableCommand {
             return
                 try await CaseOperation
                 .sendLater(text.read(), at: time, resolves: resolve, keepOpen: keepOpen)
-                .inCopy(copies)
+                .copying(copies)
                 .attaching(session.upload(attached.paths, for: target.caseID, session.call))
         }
         Terminal.note("scheduled for \(Times.text(sendAtMs))")
@@ -162,12 +162,6 @@ struct EscalateVerb: CaseVerb {
 }
 
 struct DeleteVerb: CaseVerb {
-
-    /// This flag is ignored and exists only for older scripts. `delete` used to erase a case
-    /// immediately. It now moves the case to the trash, which needs no confirmation.
-    @Flag(help: .hidden)
-    var yes = false
-
     @OptionGroup var target: VerbOptions
     @OptionGroup var text: TextOptions<Self>
 

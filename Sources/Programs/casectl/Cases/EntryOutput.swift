@@ -66,11 +66,11 @@ extension Entry {
         }
     }
 
-    /// Reasons to doubt that a mail comes from its claimed sender.
+    /// Reasons to doubt that an email comes from its claimed sender.
     private var doubts: [String] {
         var facts = detail("sent_via").map { ["through \($0)"] } ?? []
         if detail("sender_warning") != nil { facts.append("unverified sender") }
-        if isReply == false { facts.append("answers none of our emails") }
+        if isReply == false { facts.append("not a reply to one of our emails") }
         return isUnverified && !facts.contains("unverified sender") ? ["Unverified"] + facts : facts
     }
 

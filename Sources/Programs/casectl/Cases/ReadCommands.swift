@@ -336,7 +336,7 @@ struct HistoryPages {
                     id,
                     after: after,
                     pageSize: Self.rows,
-                    wholeTexts: includeQuoted,
+                    includeQuoted: includeQuoted,
                     ageMax: limit
                 )
             } _: {
@@ -383,8 +383,8 @@ struct VerifyCommand: SessionCommand {
 
 struct OriginalEmailCommand: SessionCommand {
     static let configuration = CommandConfiguration(
-        commandName: "raw",
-        abstract: "Write the raw message that came with an entry to standard output.",
+        commandName: "original-email",
+        abstract: "Write an entry's original email, or chat or call record, to standard output.",
         discussion: """
             EXAMPLES
               casectl case original-email ID 1 > first.eml

@@ -1,16 +1,16 @@
 import ArgumentParser
 import CaseClient
 
-/// Commands that accept or refuse a clock jump in a single-node cluster.
+/// Commands that confirm or refuse a clock jump in a single-node cluster.
 struct ClockCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "clock",
-        abstract: "Accept or refuse a clock jump in a single-node cluster.",
+        abstract: "Confirm or refuse a clock jump in a single-node cluster.",
         discussion: """
             With several nodes, the majority of clocks decides the time. A single node has only \
             its own clock. If that clock jumps ahead by more than a day while the node runs, or by \
             more than 30 days while it is stopped, cluster time ignores the jump. It continues \
-            from its previous value until an admin accepts the jump or the clock is corrected. \
+            from its previous value until an admin confirms the jump or the clock is corrected. \
             People can keep working meanwhile. `casectl cluster status` shows such a jump.
             """,
         subcommands: [Confirm.self, Refuse.self]
@@ -18,8 +18,8 @@ struct ClockCommand: AsyncParsableCommand {
 
     struct Confirm: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "accept",
-            abstract: "Accept the jump: cluster time follows the machine's clock.",
+            commandName: "confirm",
+            abstract: "Confirm the jump: cluster time follows the machine's clock.",
             discussion: """
                 Takes effect immediately and can't be undone. Everything due by the new time is \
                 carried out (cases close, reminders are sent), and tokens that expire by then stop \
@@ -57,7 +57,7 @@ struct ClockCommand: AsyncParsableCommand {
             guard let step = status.clockJump else {
                 throw Failure(
                     .refused,
-                    "node \(status.nodeID) has no clock jump to accept or refuse"
+                    "node \(status.nodeID) has no clock jump to confirm or refuse"
                 )
             }
             let time = try await session.client.cluster.confirmClock(
@@ -65,7 +65,7 @@ struct ClockCommand: AsyncParsableCommand {
                 aheadMs: step.aheadMs
             ).milliseconds
             try session.show(
-                ["accepted": isRight, "time": Times.json(time)],
+                ["confirmed": isRight, "time": Times.json(time)],
                 isRight
                     ? "time goes on from \(Times.text(time))\n"
                     : "time goes on as before, from \(Times.text(time)): set the machine's clock right\n"

@@ -115,7 +115,7 @@ struct ClusterCommand: AsyncParsableCommand {
 
     struct ArchiveRuns: SessionCommand {
         static let configuration = CommandConfiguration(
-            commandName: "nights",
+            commandName: "archive-runs",
             abstract: "Show nightly archive runs, the latest first."
         )
 

@@ -12,7 +12,7 @@ struct OpenCommand: AsyncParsableCommand {
             """
     )
 
-    /// The maximum number of unsent mails to list.
+    /// The maximum number of unsent emails to list.
     private static let mailsShownMax: UInt32 = 20
 
     @Flag(help: "Only say what would happen.") var dryRun = false
@@ -82,7 +82,7 @@ struct OpenCommand: AsyncParsableCommand {
         )
         let mails = try await session.client.cases.listOutbox(pageSize: Self.mailsShownMax)
         guard mails.count > 0 else { return }
-        try session.show(mails.emails, columns: ["case_id", "entry", "since", "tries", "problem"])
+        try session.show(mails.emails, columns: ["case_id", "entry", "since", "attempts", "error"])
         if mails.count > mails.emails.count {
             try Terminal.write("casectl email list shows more\n")
         }
@@ -94,8 +94,8 @@ extension RestoreStage? {
 
     var advice: String {
         switch self {
-        case .closed: "no mail comes or leaves, and no timer fires, until: casectl cluster open"
-        case .opening: "mailboxes are being read again; timers and outgoing mail follow"
+        case .closed: "no email comes or leaves, and no timer fires, until: casectl cluster open"
+        case .opening: "mailboxes are being read again; timers and outgoing email follow"
         case .readOnly: "this is a read-only copy of a backup"
         default: ""
         }

@@ -55,7 +55,7 @@ extension CustomerCommand {
         )
 
         @OptionGroup var target: Target
-        @Option(name: [.customLong("with"), .customLong("into")], help: "The other customer.")
+        @Option(name: .customLong("with"), help: "The other customer.")
         var other: String
         @OptionGroup var keyOption: KeyOption
         @OptionGroup var global: GlobalOptions

@@ -103,7 +103,7 @@ struct CustomerCommand: AsyncParsableCommand {
             try session.show(
                 Array(found.prefix(most)),
                 columns: [
-                    "id", "name", "company", "addresses", "phones", "case_count", "last_contact_at",
+                    "id", "name", "company", "emails", "phones", "case_count", "last_contact_at",
                 ]
             )
         }
@@ -121,7 +121,7 @@ struct CustomerCommand: AsyncParsableCommand {
         func run(_ session: Session) async throws {
             let found = try await session.client.customers.matches(query.joined(separator: " "))
                 .collect(limit: Int(limit))
-            try session.show(found, columns: ["id", "name", "company", "addresses", "phones"])
+            try session.show(found, columns: ["id", "name", "company", "emails", "phones"])
         }
     }
 

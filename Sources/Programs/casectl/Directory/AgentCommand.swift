@@ -38,7 +38,7 @@ struct AgentCommand: AsyncParsableCommand {
 
         @Option(
             help:
-                "The colleague who gets the cases, even above their maximum."
+                "The colleague who gets the cases, even above their case limit."
         )
         var to: String?
 

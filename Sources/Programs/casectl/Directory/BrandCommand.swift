@@ -35,7 +35,7 @@ struct BrandCommand: AsyncParsableCommand {
         @Option(help: "The company name.")
         var name: String?
 
-        @Option(name: [.long, .customLong("colour")], help: "The color, as #2257c4.")
+        @Option(help: "The color, as #2257c4.")
         var color: String?
 
         @Option(help: "The company's own site, to which the logo and the name link.")

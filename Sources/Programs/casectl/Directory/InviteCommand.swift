@@ -33,7 +33,7 @@ struct InviteCommand: SessionCommand {
             let link = invitation.link
             lines = invitation.notSentReason.map { ["no email was sent: \(reason($0))"] } ?? []
             lines.append("give this link to \(name); it works once, for 7 days:")
-            lines.append(link.isEmpty ? "DESK-ADDRESS/signin#\(invitation.secret)" : link)
+            lines.append(link.isEmpty ? "PUBLIC-URL/signin#\(invitation.secret)" : link)
         }
         try session.show(
             invitation.json,
@@ -43,7 +43,7 @@ struct InviteCommand: SessionCommand {
 
     private func reason(_ obstacle: NotSentReason) -> String {
         switch obstacle {
-        case .noEmail: "\(name) has no address (casectl agent set \(name) --email ADDRESS)"
+        case .noEmail: "\(name) has no email address (casectl agent set \(name) --email ADDRESS)"
         case .noMailbox: "no mailbox is connected (casectl mailbox --help)"
         case .noPublicURL: "the setting public-url is empty"
         case .sendingFailed: "the mail server did not accept it"

@@ -12,7 +12,8 @@ struct QueueCommand: AsyncParsableCommand {
             EXAMPLES
               casectl queue add billing --address billing@example.com
               casectl queue set billing --sla-target "first_response 4h"
-              casectl queue set billing --business-hours "mon-fri 08:00-17:00" --holiday 2026-12-25
+              casectl queue set billing --business-hours "mon-fri 08:00-17:00"
+              casectl queue set billing --holiday 2026-12-25
               casectl queue set billing --sla-target none --as-company business-hours
             """,
         subcommands: QueueOptions.commands + [
@@ -78,7 +79,7 @@ private struct QueueOptions: EntryOptions {
     @Flag(
         inversion: .prefixedNo,
         help: """
-            Leave new cases to the queue's AI agents for the offer time. Needs \
+            Leave new cases to the queue's AI agents for the accept timeout. Needs \
             --ai-auto-reply.
             """
     )
@@ -103,7 +104,7 @@ private struct QueueOptions: EntryOptions {
 
     @Option(
         help: """
-            Opening hours, as "mon-fri 08:00-12:00 13:00-17:00, sat 10:00-14:00", or always.
+            Business hours, as "mon-fri 08:00-12:00 13:00-17:00, sat 10:00-14:00", or always.
             """
     )
     var businessHours: String?
@@ -115,7 +116,6 @@ private struct QueueOptions: EntryOptions {
     var timeZone: String?
 
     @Flag(
-        name: .customLong("alert"),
         inversion: .prefixedNo,
         help: """
             Alert supervisors when a reply or a resolution is overdue; the assignee keeps the case. \
@@ -129,7 +129,7 @@ private struct QueueOptions: EntryOptions {
 
     @Option(
         help: """
-            How long an absent assignee keeps a case whose customer is waiting, in opening hours, \
+            How long an absent assignee keeps a case whose customer is waiting, in business hours, \
             as 30m. Then the case returns to the front of the queue.
             """
     )
@@ -209,7 +209,8 @@ private struct QueueOptions: EntryOptions {
 
     static func list(_ session: Session) async throws {
         let columns = [
-            "name", "team", "addresses", "sla_targets", "hours", "acknowledges", "display_name",
+            "name", "team", "addresses", "sla_targets", "business_hours", "send_acknowledgement",
+            "display_name",
         ]
         let blanks = QueueRule.allCases.map { ($0.field, "as the company") }
         try session.show(

@@ -51,6 +51,6 @@ private struct RequesterOptions: EntryOptions {
         let people = try await session.client.directory.users().filter {
             $0.role == .requester
         }
-        try session.show(people, columns: ["name", "addresses", "phones", "display_name"])
+        try session.show(people, columns: ["name", "emails", "phones", "display_name"])
     }
 }

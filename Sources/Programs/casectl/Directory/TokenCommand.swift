@@ -28,7 +28,7 @@ struct TokenCommand: AsyncParsableCommand {
                 "Create a token. Its secret is shown only once; the cluster keeps only a hash."
         )
 
-        @Argument(help: "The token's assignee: a name in the directory.")
+        @Argument(help: "The token's user: a name in the directory.")
         var user: String
 
         @Option(help: "A name that tells people the token's use, such as CRM.")

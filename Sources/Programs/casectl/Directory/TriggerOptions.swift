@@ -10,7 +10,7 @@ struct TriggerConditions: ParsableArguments {
     var to: [String] = []
 
     @Option(
-        help: "email, chat, call, or api, which includes the web form. Repeatable.",
+        help: "email, chat, phone, web-form or api. Repeatable.",
         transform: { $0.isEmpty ? nil : try CaseChannel.parse($0) }
     )
     var channel: [CaseChannel?] = []

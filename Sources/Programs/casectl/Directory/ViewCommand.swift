@@ -125,7 +125,7 @@ struct ViewCommand: AsyncParsableCommand {
             try session.show(
                 try await session.client.directory.views(),
                 columns: [
-                    "name", "shared", "queue", "assignee", "priority", "tag", "channel", "words",
+                    "name", "shared", "queue", "assignee", "priority", "tag", "channel", "query",
                     "statuses",
                 ]
             )

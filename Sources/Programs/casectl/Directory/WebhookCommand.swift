@@ -175,8 +175,8 @@ private struct WebhookOptions: EntryOptions {
         try session.show(
             try await session.client.webhooks.list(),
             columns: [
-                "name", "url", "account", "events", "format", "paused", "set_aside_count",
-                "problem",
+                "name", "url", "user", "events", "format", "paused", "set_aside_count",
+                "error",
             ]
         )
     }

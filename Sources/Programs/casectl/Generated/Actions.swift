@@ -11,43 +11,6 @@ extension CaseCommand {
         CommandGroup(name: "Delete", subcommands: [DeleteVerb.self, MarkSpamVerb.self, RestoreVerb.self, EraseVerb.self, RedactVerb.self]),
         CommandGroup(name: "Describe", subcommands: [UpdateVerb.self, AddTagVerb.self, RemoveTagVerb.self, LinkVerb.self, MarkSenderVerb.self, SplitVerb.self, MergeVerb.self, UndoMergeVerb.self, ReviewVerb.self])
     ]
-    static let formerNames = [
-        "case reply --file": "--attach",
-        "case send-later": "send-later",
-        "case send-later --file": "--attach",
-        "case send-now": "send-now",
-        "case cancel-send": "cancel-send",
-        "case note --file": "--attach",
-        "case request-info --file": "--attach",
-        "case forward --file": "--attach",
-        "case rate": "survey",
-        "case assign --reason": "--text",
-        "case decline --reason": "--text",
-        "case escalate --reason": "--text",
-        "case transfer-to-queue": "transfer-to-queue",
-        "case transfer-to-queue --reason": "--text",
-        "case transfer-to-agent": "transfer-to-agent",
-        "case transfer-to-agent --reason": "--text",
-        "case reassign --reason": "--text",
-        "case dismiss-alert": "dismiss-alert",
-        "case park --reason": "--text",
-        "case wait-on-third-party": "wait-on-third-party",
-        "case wait-on-third-party --reason": "--text",
-        "case resolve": "resolve",
-        "case resolve --file": "--attach",
-        "case resolve --message": "--text",
-        "case reject-solution --reason": "--text",
-        "case reopen --reason": "--text",
-        "case close --notes": "--text",
-        "case delete --reason": "--text",
-        "case mark-spam": "spam",
-        "case erase --reason": "--text",
-        "case add-tag": "tag",
-        "case tag --tag": "--text",
-        "case remove-tag": "remove-tag",
-        "case remove-tag --tag": "--text",
-        "case review --comment": "--text"
-    ]
 }
 
 extension ReplyVerb: TextCommand {
@@ -151,7 +114,7 @@ struct RequestInfoVerb: CaseVerb, TextCommand {
     @OptionGroup var target: VerbOptions
     @OptionGroup var text: TextOptions<Self>
     func action() throws -> CaseOperation {
-        .requestInfo(try text.read()).inCopy(copies)
+        .requestInfo(try text.read()).copying(copies)
     }
 }
 
@@ -178,7 +141,7 @@ struct ForwardVerb: CaseVerb, TextCommand {
 
 struct RateVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
-        commandName: "survey",
+        commandName: "rate",
         abstract: "As the customer, rate a resolved or closed case. The rating can be changed until the case closes."
     )
     static let textHelp = "An optional comment."
@@ -386,7 +349,7 @@ struct ResolveVerb: CaseVerb, TextCommand {
     @OptionGroup var text: TextOptions<Self>
     func validate() throws { try Texts.checkStandardInput(note, text.given) }
     func action() throws -> CaseOperation {
-        .resolve(note: try Texts.read(note), message: try text.read()).inCopy(copies)
+        .resolve(note: try Texts.read(note), message: try text.read()).copying(copies)
     }
 }
 
@@ -493,7 +456,7 @@ extension DeleteVerb: TextCommand {
 
 struct MarkSpamVerb: CaseVerb {
     static let configuration = CommandConfiguration(
-        commandName: "spam",
+        commandName: "mark-spam",
         abstract: "Move a case to the trash as spam, and block its sender.",
         discussion: "No statistics count the case. A sender is not blocked if the address may be forged, was only typed into a form or chat, differs from the email's Reply-To, or belongs to the company or to a registered customer. `restore` undoes both steps; you may do that yourself for ten minutes. A supervisor also uses it to discard a suspended case, which is then erased after 30 days."
     )
@@ -537,13 +500,13 @@ extension UpdateVerb {
     static let configuration = CommandConfiguration(
         commandName: "update",
         abstract: "Change a case's fields, tags, queue and assignee; the others keep their values.",
-        discussion: "All of it is one change. If one part is refused, nothing happens.\n\nEXAMPLES\n  casectl case update ID --title \"Door stuck, floor 3\" --priority high\n  casectl case update ID --field floor=3 --field colour=\n  casectl case update ID --add-tag vip --queue billing --assignee eva"
+        discussion: "All of it is one change. If one part is refused, nothing happens.\n\nEXAMPLES\n  casectl case update ID --title \"Door stuck, floor 3\" --priority high\n  casectl case update ID --field floor=3 --field color=\n  casectl case update ID --add-tag vip --queue billing --assignee eva"
     )
 }
 
 struct AddTagVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
-        commandName: "tag",
+        commandName: "add-tag",
         abstract: "Add a tag."
     )
     static let textHelp = "The tag."

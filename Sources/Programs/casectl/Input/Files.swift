@@ -70,7 +70,7 @@ enum Files {
         return true
     }
 
-    /// Writes `text` to a new file, by default for its assignee alone. Never overwrites a file.
+    /// Writes `text` to a new file, by default for its owner alone. Never overwrites a file.
     static func create(_ path: String, with text: String, mode: mode_t = 0o600) throws(Failure) {
         let descriptor = Glibc.open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode)
         guard descriptor >= 0 else { throw failure(path) }
@@ -80,7 +80,7 @@ enum Files {
         }
     }
 
-    /// Creates a directory for its assignee alone, and its parents, unless it exists.
+    /// Creates a directory for its owner alone, and its parents, unless it exists.
     static func createDirectory(_ path: String) throws(Failure) {
         do {
             try FileManager.default.createDirectory(

@@ -1,6 +1,6 @@
 import ArgumentParser
 
-/// A command that takes a text: a comment, a note, a reason.
+/// A command that takes a text: a reply, a note, a reason.
 protocol TextCommand {
     /// Says what the text is for, and who reads it.
     static var textHelp: String { get }
@@ -40,7 +40,7 @@ struct TextOptions<Command: TextCommand>: ParsableArguments {
 
 /// Reads texts from an option's value, or from standard input if the value is `-`.
 enum Texts {
-    /// The protocol's size limit for a comment, note, reason or message, in bytes.
+    /// The protocol's size limit for a reply, note, reason or message, in bytes.
     static let textBytesMax = 262_144
 
     /// Returns the option's text. Removes one trailing newline from standard input, because editors

@@ -7,7 +7,7 @@ struct ChatCommand: AsyncParsableCommand {
         commandName: "chat",
         abstract: "Chat as a site's visitor, to try a widget.",
         discussion: """
-            "begin" and "resume" need no token, and give you the visitor's. The limits for visitors apply.
+            "start" and "resume" need no token, and give you the visitor's. The limits for visitors apply.
 
             EXAMPLES
               casectl chat start shop "My parcel is late" --name Ann --to ann.token
@@ -26,7 +26,7 @@ struct ChatCommand: AsyncParsableCommand {
 
     struct Start: SessionCommand, TextCommand {
         static let configuration = CommandConfiguration(
-            commandName: "begin",
+            commandName: "start",
             abstract: "Send the first message, which creates the case."
         )
 
@@ -80,7 +80,7 @@ struct ChatCommand: AsyncParsableCommand {
             commandName: "resume",
             abstract: "Find a signed-in customer's chat, as another device does.",
             discussion:
-                "With --guest-case and --idempotency-key, a guest's chat becomes that customer's."
+                "With --guest-case and --guest-key, a guest's chat becomes that customer's."
         )
 
         @Argument(help: "The widget's name.") var widget: String
@@ -189,7 +189,7 @@ struct ChatCommand: AsyncParsableCommand {
             abstract: "Open an article that the AI agent has offered. Needs no token."
         )
 
-        @Argument(help: "The article's ID, as \"chat show\" lists it.") var article: String
+        @Argument(help: "The article's slug, as \"chat show\" lists it.") var article: String
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {

@@ -1,6 +1,6 @@
 import CaseClient
 
-/// A mail, chat or call record to submit. Holds its display name, and either its bytes or the error
+/// An email, chat or call record to submit. Holds its display name, and either its bytes or the error
 /// from reading it.
 struct PendingContact: Sendable {
     /// The name shown to the user: a file path, or a description such as `inbox.mbox message 17`.
@@ -8,7 +8,7 @@ struct PendingContact: Sendable {
     let content: Result<[UInt8], Failure>
 }
 
-/// Reads mails, chats or call records from files, directories, mbox files and standard input. Only
+/// Reads emails, chats or call records from files, directories, mbox files and standard input. Only
 /// one is in memory at a time.
 ///
 /// Directories are read recursively in name order, so the order is repeatable. Hidden files are
@@ -35,7 +35,7 @@ struct ContactSource {
         self.paths = all.reversed()
     }
 
-    /// Returns the next mail, chat or call to submit, or nil at the end.
+    /// Returns the next email, chat or call to submit, or nil at the end.
     mutating func next() -> PendingContact? {
         while true {
             if let contact = nextOfMbox() { return contact }

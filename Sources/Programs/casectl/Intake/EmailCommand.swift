@@ -1,13 +1,13 @@
 import ArgumentParser
 import CaseClient
 
-/// Commands for customer mails that are waiting to be sent.
+/// Commands for customer emails that are waiting to be sent.
 struct EmailCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "email",
         abstract: "List and retry unsent emails to customers, and preview emails.",
         discussion: """
-            A failed email is retried automatically for two days, and within seconds if the mail \
+            A failed email is retried automatically for two days, and within seconds if the email \
             relay was unreachable. Needs a supervisor's or an admin's token.
 
             EXAMPLES
@@ -31,12 +31,12 @@ struct EmailCommand: AsyncParsableCommand {
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            let mails = try await session.client.cases.outbox().collect(limit: Int(limit))
+            let emails = try await session.client.cases.outbox().collect(limit: Int(limit))
             try session.show(
-                mails,
-                columns: ["case_id", "entry", "since", "tries", "next_at", "problem"]
+                emails,
+                columns: ["case_id", "entry", "since", "attempts", "next_at", "error"]
             )
-            guard session.format == .table, mails.count == limit else { return }
+            guard session.format == .table, emails.count == limit else { return }
             let total = try await session.client.cases.listOutbox(pageSize: 1).count
             if total > limit { try Terminal.write("\(limit) of \(total)\n") }
         }

@@ -1,7 +1,7 @@
 import ArgumentParser
 import CaseClient
 
-/// Commands that submit mails, chats and call records to the cluster.
+/// Commands that submit emails, chats and call records to the cluster.
 struct IntakeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "intake",
@@ -28,7 +28,7 @@ struct IntakeCommand: AsyncParsableCommand {
 
     struct Rejected: SessionCommand {
         static let configuration = CommandConfiguration(
-            commandName: "refused",
+            commandName: "rejected",
             abstract: "List emails that did not become a case, latest first, with the reason.",
             discussion: """
                 A delivery report for an email that you never sent means that your address is being \
@@ -43,8 +43,8 @@ struct IntakeCommand: AsyncParsableCommand {
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            let mails = try await session.client.intake.rejected().collect(limit: Int(limit))
-            try session.show(mails, columns: ["at", "from", "reason"])
+            let emails = try await session.client.intake.rejected().collect(limit: Int(limit))
+            try session.show(emails, columns: ["created_at", "from", "reason"])
         }
     }
 
@@ -87,7 +87,7 @@ struct IntakeCommand: AsyncParsableCommand {
     }
 }
 
-/// The options shared by the commands that submit mails, chats or call records.
+/// The options shared by the commands that submit emails, chats or call records.
 struct IntakeOptions: ParsableArguments {
     @Argument(
         help: "Files and directories, or - for standard input.",
@@ -113,8 +113,8 @@ struct IntakeOptions: ParsableArguments {
     /// at the first, because one bad message must not block the rest.
     private static let unansweredMax = 3
 
-    /// Whether the input comes from standard input, as when a mail server pipes in a mail. The exit
-    /// code then matters: the server retries after EX_TEMPFAIL, but bounces the mail after any
+    /// Whether the input comes from standard input, as when a mail server pipes in an email. The exit
+    /// code then matters: the server retries after EX_TEMPFAIL, but bounces the email after any
     /// other failure.
     private var isPiped: Bool { paths.contains("-") }
 

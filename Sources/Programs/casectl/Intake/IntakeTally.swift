@@ -1,6 +1,6 @@
 import CaseClient
 
-/// Counts the outcomes of the mails, chats or call records submitted in one run.
+/// Counts the outcomes of the emails, chats or call records submitted in one run.
 struct IntakeTally {
     private(set) var created = 0
     private(set) var replied = 0
@@ -50,10 +50,10 @@ struct IntakeTally {
     /// A one-line summary of all counts.
     var line: String {
         let total = created + replied + attached + followUps + duplicates + refused + ignored
-        return "\(total) taken (\(created) created, \(replied) commented, \(attached) attached, "
+        return "\(total) taken (\(created) created, \(replied) replied, \(attached) attached, "
             + "\(followUps) follow-ups, \(duplicates) known before"
             + (ignored == 0 ? "" : ", \(ignored) ignored")
-            + "\(refused == 0 ? "" : ", \(refused) refused")), \(failed) failed"
+            + "\(refused == 0 ? "" : ", \(refused) rejected")), \(failed) failed"
     }
 }
 

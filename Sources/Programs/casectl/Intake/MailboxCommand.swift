@@ -7,7 +7,7 @@ struct MailboxCommand: AsyncParsableCommand {
         commandName: "mailbox",
         abstract: "Mailboxes that the cluster reads and sends from.",
         discussion: """
-            Every new email in the inbox becomes a case or a comment, and then moves to the folder \
+            Every new email in the inbox becomes a case or a reply, and then moves to the folder \
             "Cases". You choose which of the emails that were there before do. Signing in with Google or Microsoft needs a browser: use "Mailboxes" on the desk.
 
             EXAMPLES
@@ -72,7 +72,7 @@ struct MailboxCommand: AsyncParsableCommand {
                 """
             try session.show(
                 [
-                    "address": email, "inbox": inbox,
+                    "email": email, "inbox": inbox,
                     "question": JSONValue.optional(isAsked ? question : ""),
                 ],
                 isAsked ? text + question + "\n" : text
@@ -94,10 +94,10 @@ struct MailboxCommand: AsyncParsableCommand {
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            try await session.client.mailboxes.importEmails(self.imports.rawValue, from: email)
+            try await session.client.mailboxes.importEmails(imports.rawValue, from: email)
             try session.show(
-                ["address": email, "imports": self.imports.rawValue],
-                "\(email) imports: \(self.imports.rawValue)\n"
+                ["email": email, "imports": imports.rawValue],
+                "\(email) imports: \(imports.rawValue)\n"
             )
         }
     }
@@ -113,7 +113,7 @@ struct MailboxCommand: AsyncParsableCommand {
             try session.show(
                 try await session.client.mailboxes.list().map(\.listed),
                 columns: [
-                    "address", "queue", "imap", "provider", "plus_addressing", "imports", "problem",
+                    "email", "queue", "imap", "provider", "plus_addressing", "imports", "error",
                 ]
             )
         }
@@ -165,7 +165,7 @@ struct MailboxCommand: AsyncParsableCommand {
         func run(_ session: Session) async throws {
             try await session.client.mailboxes.remove(email)
             try session.show(
-                ["address": email],
+                ["email": email],
                 "\(email) is removed\n"
             )
         }

@@ -7,7 +7,7 @@ extension ArticleCommand {
             abstract: "Add or update articles from Markdown files, or from a TSV file.",
             discussion: """
                 A Markdown file is one article, named after the file. Its title is the heading on \
-                its first line. Front matter may give title, language, public, automatic and a \
+                its first line. Front matter may give title, language, public, ai_approved and a \
                 list of questions, as "export" writes them.
 
                 A TSV file has the header "topic", a tab, and "text". Each topic is one article, \
@@ -54,7 +54,7 @@ extension ArticleCommand {
                             """
                             casectl: \(source): \(change.name): is internal, and its title or text \
                             is not from this file; read it, publish it with "casectl article \
-                            change \(change.name) --public", and import again
+                            set \(change.name) --public", and import again
                             """
                         )
                         refused += 1

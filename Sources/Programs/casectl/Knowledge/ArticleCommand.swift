@@ -33,7 +33,6 @@ struct ArticleCommand: AsyncParsableCommand {
         var isPublic: Bool?
 
         @Flag(
-            name: .customLong("automatic"),
             inversion: .prefixedNo,
             help: "Let the AI agent offer the article. It must be public and have a text."
         )
@@ -61,17 +60,17 @@ struct ArticleCommand: AsyncParsableCommand {
 
     struct Contents: ParsableArguments {
         @Argument(
-            help: "The article's name, which is part of its address: a to z, digits, - and _."
+            help: "The article's slug, which is part of its URL: a to z, digits, - and _."
         )
-        var name: String
+        var slug: String
 
-        @Option(help: "The title. A new article's default is its name.") var title: String?
+        @Option(help: "The title. A new article's default is its slug.") var title: String?
         @Option(help: "The text in Markdown. Use - for standard input.") var text: String?
         @Option(help: "An example question to add. Repeatable.") var question: [String] = []
         @OptionGroup var switches: Switches
 
         func change() throws -> ArticleChange {
-            var change = ArticleChange(name: name, defaultTitle: name, questions: question)
+            var change = ArticleChange(name: slug, defaultTitle: slug, questions: question)
             (change.title, change.text) = (title, try text.map(Texts.read))
             switches.apply(to: &change)
             return change
@@ -102,8 +101,8 @@ struct ArticleCommand: AsyncParsableCommand {
 
     struct Change: SessionCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Change an article; options that are not given keep their values.",
-            aliases: ["set"]
+            commandName: "set",
+            abstract: "Change an article; options that are not given keep their values."
         )
 
         @OptionGroup var contents: Contents
@@ -149,18 +148,18 @@ struct ArticleCommand: AsyncParsableCommand {
     struct Show: SessionCommand {
         static let configuration = CommandConfiguration(abstract: "Show an article.")
 
-        @Argument(help: "The article's name.") var name: String
+        @Argument(help: "The article's slug.") var slug: String
         @Option(help: "An earlier version to show.") var atVersion: UInt64?
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            let article = try await session.client.articles.get(name, version: atVersion ?? 0)
+            let article = try await session.client.articles.get(slug, version: atVersion ?? 0)
             var lines = FieldLines()
-            lines.add("name", article.slug)
+            lines.add("slug", article.slug)
             lines.add("title", article.title)
             lines.add("language", article.language)
             lines.add("public", article.public ? "yes" : "no")
-            lines.add("automatic", article.aiApproved ? "yes" : "no")
+            lines.add("AI approved", article.aiApproved ? "yes" : "no")
             lines.add("version", "\(article.version)")
             lines.add("changed", Times.text(article.updatedAtMs))
             lines.add("changed by", article.updatedBy)
@@ -179,7 +178,7 @@ struct ArticleCommand: AsyncParsableCommand {
         func run(_ session: Session) async throws {
             try session.show(
                 try await session.client.articles.list(query: query.joined(separator: " ")),
-                columns: ["name", "public", "automatic", "language", "question_count", "title"]
+                columns: ["slug", "public", "ai_approved", "language", "question_count", "title"]
             )
         }
     }
@@ -187,17 +186,17 @@ struct ArticleCommand: AsyncParsableCommand {
     struct Versions: SessionCommand {
         static let configuration = CommandConfiguration(
             abstract: "List the versions of an article that are kept, the latest first.",
-            discussion: "Read one with show --at-version, and bring it back with change --restore."
+            discussion: "Read one with show --at-version, and bring it back with set --restore."
         )
 
-        @Argument(help: "The article's name.") var name: String
+        @Argument(help: "The article's slug.") var slug: String
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
             try session.show(
-                try await session.client.articles.versions(of: name).versions,
+                try await session.client.articles.versions(of: slug).versions,
                 columns: [
-                    "version", "updated_at", "updated_by", "public", "automatic", "text_bytes",
+                    "version", "updated_at", "updated_by", "public", "ai_approved", "text_bytes",
                     "question_count", "title",
                 ]
             )
@@ -209,22 +208,22 @@ struct ArticleCommand: AsyncParsableCommand {
             abstract: "Permanently remove an article, with all its versions."
         )
 
-        @Argument(help: "The article's name.") var name: String
+        @Argument(help: "The article's slug.") var slug: String
         @OptionGroup var keyOption: KeyOption
         @OptionGroup var global: GlobalOptions
 
         func run() async throws {
             try await Session.run(global, key: keyOption.idempotencyKey) { session in
-                try await session.client.articles.remove(name, options: session.call)
-                try session.show(["name": name], "\(name) is removed\n")
+                try await session.client.articles.remove(slug, options: session.call)
+                try session.show(["slug": slug], "\(slug) is removed\n")
             }
         }
     }
 }
 
 extension Session {
-    fileprivate func show(article name: String, version: UInt64, _ outcome: String) throws {
-        try show(["name": name, "version": version], "\(name) \(outcome) (version \(version))\n")
+    fileprivate func show(article slug: String, version: UInt64, _ outcome: String) throws {
+        try show(["slug": slug, "version": version], "\(slug) \(outcome) (version \(version))\n")
     }
 }
 

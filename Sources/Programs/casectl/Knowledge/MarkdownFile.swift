@@ -26,7 +26,7 @@ enum MarkdownFile {
         for file in try files(in: folder, depth: 0) {
             let change = try read(folder + file, as: file)
             if let other = sources.updateValue(file, forKey: change.name) {
-                throw Failure(.badInput, "\(folder)\(file): gives the same name as \(other)")
+                throw Failure(.badInput, "\(folder)\(file): gives the same slug as \(other)")
             }
             found.append((folder + file, change))
         }
@@ -38,7 +38,7 @@ enum MarkdownFile {
         func quoted(_ text: String) -> String { JSONValue.string(text).text }
         let lines = [
             fence, "title: \(quoted(article.title))", "language: \(quoted(article.language))",
-            "public: \(article.public)", "automatic: \(article.aiApproved)", "questions:",
+            "public: \(article.public)", "ai_approved: \(article.aiApproved)", "questions:",
         ]
         let questions = article.questions.map { "  - \(quoted($0))" }
         return (lines + questions + [fence, "", article.text, ""]).joined(separator: "\n")
@@ -108,7 +108,7 @@ enum MarkdownFile {
                 case "title": change.title = try scalar(value, at: place)
                 case "language", "lang": change.language = try scalar(value, at: place)
                 case "public": change.isPublic = try flag(value, at: place)
-                case "automatic": change.aiApproved = try flag(value, at: place)
+                case "ai_approved": change.aiApproved = try flag(value, at: place)
                 case "questions" where !value.isEmpty && value != "[]":
                     throw Failure(.badInput, "\(place): put each question on a line, after \"- \"")
                 default: break

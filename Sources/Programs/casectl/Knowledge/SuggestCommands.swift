@@ -48,10 +48,10 @@ struct SuggestCommand: SessionCommand {
     private static func text(_ found: Suggestions) -> String {
         guard found.articleCount > 0 else { return "There are no articles to match.\n" }
         guard !found.articles.isEmpty else { return "No article matches.\n" }
-        var table = Table("SCORE", "NAME", "READERS", "TITLE")
+        var table = Table("SCORE", "SLUG", "READERS", "TITLE")
         for article in found.articles {
             let readers =
-                article.aiApproved ? "automatic" : article.public ? "public" : "internal"
+                article.aiApproved ? "AI approved" : article.public ? "public" : "internal"
             table.add(decimals(article.score), article.slug, readers, article.title)
         }
         return table.text + "\nScored by \(method(of: found.scoring)).\n"
@@ -171,7 +171,7 @@ private func decimals(_ thousandths: some BinaryInteger) -> String {
     "\(thousandths / 1_000).\(String(1_000 + Int(thousandths) % 1_000).dropFirst())"
 }
 
-private func name(of scoring: Scoring?) -> String { scoring == .hybrid ? "mixed" : "pieces" }
+private func name(of scoring: Scoring?) -> String { scoring == .hybrid ? "hybrid" : "lexical" }
 
 private func method(of scoring: Scoring?) -> String {
     scoring == .hybrid ? "pieces of words and embeddings" : "pieces of words"

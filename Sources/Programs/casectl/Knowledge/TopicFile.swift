@@ -82,7 +82,7 @@ struct TopicFile {
             guard first.topic.lowercased() == row.topic.lowercased() else {
                 throw Failure(
                     .badInput,
-                    "\(name):\(row.line): this topic and that of line \(first.line) both give the name \(article)"
+                    "\(name):\(row.line): this topic and that of line \(first.line) both give the slug \(article)"
                 )
             }
             groups[index].rows.append(row)

@@ -42,7 +42,7 @@ struct DashboardCommand: SessionCommand {
 
 extension Dashboard {
     fileprivate func text(at now: Timestamp) -> String {
-        var people = Table("AGENT", "PRESENCE", "CASES", "MAXIMUM")
+        var people = Table("AGENT", "PRESENCE", "CASES", "LIMIT")
         for agent in agents {
             people.add(
                 agent.name,
@@ -71,10 +71,10 @@ extension QueueBacklog {
     var obstacleText: String {
         switch reason {
         case nil: ""
-        case .noAgents: "nobody is there for them"
+        case .noAgents: "the team has no agents"
         case .skills: "nobody has the skills"
-        case .unavailable: "nobody is there who takes cases"
-        case .full: "all have their maximum"
+        case .unavailable: "no agent is available"
+        case .full: "all have reached their case limit"
         case .keptForChat: "the remaining capacity is kept for chats"
         case .unaccepted: "each has three cases that they have not accepted"
         case .chatsOnly: "the queue auto-assigns chats only"

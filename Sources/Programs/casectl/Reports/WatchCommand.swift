@@ -7,7 +7,7 @@ struct WatchCommand: SessionCommand {
         abstract: "Follow changes of cases as they happen.",
         discussion: """
             By default, shows changes from now on. After a lost connection the watch resumes \
-            without gaps. Each JSON line has a token from which a later run can resume. Runs until \
+            without gaps. Each JSON line has a resume_token from which a later run can resume. Runs until \
             --count is reached or it is interrupted.
 
             EXAMPLES
@@ -71,7 +71,7 @@ struct WatchCommand: SessionCommand {
     private func show(_ event: WatchEvent, _ session: Session) throws {
         let what =
             event.removed
-            ? "gone from your sight"
+            ? "no longer visible to you"
             : "\(event.action)  \(session.label(event.status))  version \(event.version)  "
                 + "assignee \(event.assignee.isEmpty ? "nobody" : event.assignee)  by \(event.actor)"
         try session.show(

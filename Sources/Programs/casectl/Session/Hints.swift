@@ -94,7 +94,7 @@ extension Session {
         case "team", "teams": ("team", try await client.directory.teams().map(\.name))
         case "queue", "queues": ("queue", try await client.directory.queues().map(\.name))
         case "setting": ("settings", try await client.cluster.settings().map(\.name))
-        case "agent", "user", "helpers":
+        case "agent", "user", "assignee", "supervisors":
             ("agent", try await client.directory.users().map(\.name))
         default: nil
         }

@@ -22,7 +22,7 @@ struct LoginCommand: SessionCommand {
     )
     var person: String?
 
-    @Option(help: "The profile's name. Default: the name of the token's assignee.")
+    @Option(help: "The profile's name. Default: the name of the token's user.")
     var name: String?
 
     @OptionGroup var global: GlobalOptions
@@ -34,8 +34,8 @@ struct LoginCommand: SessionCommand {
             profile[keyPath: path] = profile[keyPath: path].map(Files.absolute)
         }
         let me = try await session.client.directory.me()
-        let assignee = person ?? me.name
-        let saved = name ?? assignee
+        let user = person ?? me.name
+        let saved = name ?? user
         if name == nil, let other = profiles.saved[saved], other.server != profile.server {
             throw Failure(
                 .refused,
@@ -43,7 +43,7 @@ struct LoginCommand: SessionCommand {
                 hints: ["choose another name with --name, or replace it with --name \(saved)"]
             )
         }
-        var text = "signed in to \(profile.server) as \(assignee); saved as profile \(saved)\n"
+        var text = "signed in to \(profile.server) as \(user); saved as profile \(saved)\n"
         if let person {
             // Without this, the new profile would hide the data directory's token.
             let isTaken = profiles.saved[me.name].map { $0.server != profile.server } ?? false
@@ -62,7 +62,7 @@ struct LoginCommand: SessionCommand {
         (profiles.saved[saved], profiles.current) = (profile, saved)
         try profiles.save()
         try session.show(
-            ["profile": saved, "name": assignee, "server": profile.server],
+            ["profile": saved, "name": user, "server": profile.server],
             printable(text, keepLines: true)
         )
         let environment = ProcessInfo.processInfo.environment

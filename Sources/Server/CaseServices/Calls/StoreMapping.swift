@@ -28,7 +28,7 @@ extension Entry {
                 actor: entry.by,
                 role: entry.role,
                 isByLink: entry.isByLink,
-                isStaffOnly: entry.isInternal,
+                isInternal: entry.isInternal,
                 hasRaw: entry.hasRaw
             )
         )

@@ -45,7 +45,7 @@ struct DamageTests {
         let options = try NodeProcess.Options(arguments)
         let node = try await NodeProcess.start(options)
         let agent = try await node.enrol("load", .agent)
-        let caseID = try await agent.cases.create(.entered("one more", asAssignee: true)).id
+        let caseID = try await agent.cases.create(.entered("one more", assignToMe: true)).id
         let load = try await ReplyLoad(agent, workers: 4)
         await load.advance(by: comments)
         await load.stop()

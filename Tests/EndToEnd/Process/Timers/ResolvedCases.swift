@@ -19,7 +19,7 @@ struct ResolvedCases: Sendable {
     /// Creates cases and resolves them.
     static func make(_ count: Int, _ agent: CaseClient) async throws -> ResolvedCases {
         let made = try await inParallel(count, inFlight: workers) { _ in
-            let id = try await agent.cases.create(.entered("it squeaks", asAssignee: true)).id
+            let id = try await agent.cases.create(.entered("it squeaks", assignToMe: true)).id
             try await agent.cases.execute(.resolve(note: "oil", message: "Oil it"), on: id)
             return (id, try await agent.cases.get(id))
         }

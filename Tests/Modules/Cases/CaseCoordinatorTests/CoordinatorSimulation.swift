@@ -105,7 +105,7 @@ struct CoordinatorSimulation {
     mutating func addCase(to position: Int, dueAt: Timestamp, notifies: Bool = true) {
         let (shard, known) = (shards[position].shard, shards[position].firstDue)
         let assignee = Actor.agent(TestCluster.admin)
-        let id = must(CaseCommand(actor: assignee, action: .new(asAssignee: true)), in: shard)
+        let id = must(CaseCommand(actor: assignee, action: .new(assignToMe: true)), in: shard)
         let window = max(.seconds(0), dueAt - shards[position].now)
         let solve = CaseAction.resolve(note: "Done", message: "Done")
         must(
@@ -306,7 +306,7 @@ extension CaseAction {
         _ priority: Priority = .normal,
         queue: String = "default",
         channel: CaseChannel = .api,
-        asAssignee: Bool = false
+        assignToMe: Bool = false
     ) -> CaseAction {
         .create(
             NewCase(
@@ -315,7 +315,7 @@ extension CaseAction {
                 firstMessage: CaseMessage(text: "No light"),
                 queue: QueueRef(id: QueueID(queue), team: TeamID("default")),
                 priority: priority,
-                assignToMe: asAssignee
+                assignToMe: assignToMe
             )
         )
     }

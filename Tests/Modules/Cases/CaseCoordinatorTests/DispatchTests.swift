@@ -344,7 +344,7 @@ import Testing
         let early = centre.make()
         let queues = [QueueID("default")]
         let robot = Actor(id: UserID("robot"), role: .aiAgent, queues: queues, sendsIn: queues)
-        let back = centre.make(.new(asAssignee: true), by: robot)
+        let back = centre.make(.new(assignToMe: true), by: robot)
         centre.act(.release(note: "Absent"), on: back, by: NaiveShard.system)
         centre.world.elect()
         centre.run(milliseconds: 2_000)

@@ -154,7 +154,7 @@ enum Fixture {
         let byStaff = who.actor.role.speaksForCompany
         switch name {
         case .create, .createAssigned:
-            return .create(newCase(asAssignee: name == .createAssigned))
+            return .create(newCase(assignToMe: name == .createAssigned))
         case .reply:
             let from =
                 who == .awaitedParty ? "Carrier <mailto:Help@Carrier.example>" : "who@example.net"
@@ -242,14 +242,14 @@ enum Fixture {
         )
     }
 
-    static func newCase(asAssignee: Bool = false) -> NewCase {
+    static func newCase(assignToMe: Bool = false) -> NewCase {
         NewCase(
             title: "Broken lamp",
             requester: Requester(identity: requester, name: "Anna", email: "anna@example.com"),
             channel: .email,
             firstMessage: CaseMessage(text: "It is dark."),
             queue: queue,
-            assignToMe: asAssignee
+            assignToMe: assignToMe
         )
     }
 

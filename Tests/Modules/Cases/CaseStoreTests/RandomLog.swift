@@ -157,7 +157,7 @@ struct RandomLog {
                 priority: pick(Priority.allCases),
                 tags: chance(of: 20) ? ["vip"] : [],
                 raw: raw,
-                asAssignee: byStaff,
+                assignToMe: byStaff,
                 alsoFor: number.isMultiple(of: 7) ? [People.otherQueue] : [],
                 acknowledgement: chance(of: 30) ? "It has come." : ""
             )

@@ -235,7 +235,7 @@ func newCase(
     priority: Priority = .normal,
     tags: [String] = [],
     raw: [UInt8] = [],
-    asAssignee: Bool = false,
+    assignToMe: Bool = false,
     alsoFor: [QueueRef] = [],
     acknowledgement: String = ""
 ) -> CaseAction {
@@ -253,7 +253,7 @@ func newCase(
             queue: queue,
             priority: priority,
             tags: tags,
-            assignToMe: asAssignee,
+            assignToMe: assignToMe,
             alsoFor: alsoFor,
             acknowledgement: acknowledgement
         )

@@ -5,7 +5,7 @@ import Testing
 
 @testable import casectl
 
-/// Tests casectl's help, its former names and its messages for wrong usage.
+/// Tests casectl's help and its messages for wrong usage.
 @Suite(.short) struct CasectlHelpTests {
     private static func commands(
         _ command: any ParsableCommand.Type = Casectl.self
@@ -20,7 +20,7 @@ import Testing
             .map { String($0.1 ?? $0.2 ?? "") }
     }
 
-    @Test func everyExampleParsesAsPrintedAndUsesTodaysNames() {
+    @Test func everyExampleParsesAsPrinted() {
         var count = 0
         for command in Self.commands() {
             let help = Casectl.helpMessage(for: command, columns: 80)
@@ -31,7 +31,6 @@ import Testing
             for line in help.replacing("\\\n", with: "").split(separator: "\n")
             where line.hasPrefix("  casectl ") {
                 let invocation = Invocation(arguments(line))
-                #expect(invocation.arguments == arguments(line), "a former name: \(line)")
                 #expect(throws: Never.self, "\(line)") { _ = try invocation.parse() }
                 count += 1
             }
@@ -39,29 +38,28 @@ import Testing
         #expect(count > 80)
     }
 
-    @Test func formerNamesAreHiddenAndLeadToNamesThatExist() throws {
-        for (former, current) in Invocation.formerNames {
-            let words = former.split(separator: " ").map(String.init)
-            var command: any ParsableCommand.Type = Casectl.self
-            for name in words.dropLast() {
-                command = try #require(
-                    command.configuration.subcommands.first { $0._commandName == name }
-                )
-            }
-            let listed = Casectl.helpMessage(for: command, columns: 1_000)
-                .matches(of: /\n  ([a-z-][^ \n]*)/).flatMap { $0.1.split(separator: "/") }.map(
-                    String.init
-                )
-            #expect(!listed.contains(words.last ?? ""), "\(former)")
-            #expect(listed.contains(current) || !command.configuration.shouldDisplay, "\(former)")
-            #expect(Invocation(words).arguments == words.dropLast() + [current])
+    @Test func noCommandHasASecondName() {
+        for command in Self.commands() {
+            #expect(command.configuration.aliases.isEmpty, "\(command._commandName)")
         }
+    }
+
+    @Test(arguments: [
+        "board", "mail list", "intake mail -", "case take X", "case comment X Hi",
+        "case propose-solution X", "case tag X vip", "case create --message Hi",
+        "case note X Hi --file a", "case park X --reason stock", "case list --owner me",
+        "queue set a --helper sam", "brand set --colour #000000", "article change a",
+    ])
+    func anOldNameIsWrongUsage(line: String) throws {
+        let invocation = Invocation(line.split(separator: " ").map(String.init))
+        let error = try #require(#expect(throws: (any Error).self) { _ = try invocation.parse() })
+        #expect(invocation.failure(for: error).status == .usage)
     }
 
     @Test(arguments: [
         ("cse list", "unknown command 'cse'. Did you mean 'case'?", "casectl"),
         ("case reslove X", "unknown command 'reslove'. Did you mean 'resolve'?", "casectl case"),
-        ("case tkae X", "Did you mean 'assign-to-me'?", "casectl case"),
+        ("case asign-to-me X", "Did you mean 'assign-to-me'?", "casectl case"),
         ("case frobnicate", "unknown command 'frobnicate'", "casectl case"),
         ("case list --stauts new", "Did you mean '--status'?", "casectl case list"),
         ("case list --status opne", "Did you mean 'open'?", "casectl case list"),

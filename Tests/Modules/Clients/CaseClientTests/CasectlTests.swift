@@ -95,11 +95,11 @@ import Testing
 
     @Test func everyVerbParsesToItsOperation() throws {
         let expected: [([String], CaseOperation)] = [
-            (["comment", "t"], .reply("t")), (["park", "--text", "r"], .park(reason: "r")),
+            (["reply", "t"], .reply("t")), (["park", "--text", "r"], .park(reason: "r")),
             (["resolve", "m", "--note", "n"], .resolve(note: "n", message: "m")),
-            (["close", "--text=n"], .close(notes: "n")), (["tag", "t"], .addTag("t")),
+            (["close", "--text=n"], .close(notes: "n")), (["add-tag", "t"], .addTag("t")),
             (["park", "--", "--text"], .park(reason: "--text")), (["dismiss-alert"], .dismissAlert),
-            (["comment", "--text", "t"], .reply("t")), (["note", "--text", "t"], .note("t")),
+            (["reply", "--text", "t"], .reply("t")), (["note", "--text", "t"], .note("t")),
             (["assign", "--to", "anna"], .assign(to: "anna")), (["accept"], .accept),
             (["decline", "--text", "r"], .decline(reason: "r")),
             (
@@ -117,14 +117,14 @@ import Testing
             ),
             (["draft", "--text", "d"], .draft("d")),
             (["request-info", "--text", "q"], .requestInfo("q")),
-            (["undo-transfer"], .undoTransfer), (["helped"], .dismissAlert),
+            (["undo-transfer"], .undoTransfer),
             (["split", "--entry", "2"], .split(entry: 2)),
-            (["review", "--rating", "4"], .review(rating: 4)),
+            (["review", "--rating", "4", "Good"], .review(rating: 4, comment: "Good")),
             (
-                ["mark-sender", "--email", "a@b.c", "--as", "machine"],
+                ["mark-sender", "--email", "a@b.c", "--as", "automated"],
                 .markSender("a@b.c", as: .automated)
             ),
-            (["comment", "c", "--keep-open"], .reply("c", keepOpen: true)), (["park"], .park()),
+            (["reply", "c", "--keep-open"], .reply("c", keepOpen: true)), (["park"], .park()),
             (
                 ["wait-on-third-party", "--party", "p", "--text", "r"],
                 .waitOnThirdParty(party: "p", reason: "r")
@@ -142,7 +142,7 @@ import Testing
             (["transfer-to-agent", "--to", "a"], .transfer(toAgent: "a")),
             (["reassign", "--to", "a", "--text", "r"], .reassign(to: "a", reason: "r")),
             (["delete", "--text", "r"], .delete(reason: "r")), (["restore"], .restore),
-            (["spam"], .markSpam),
+            (["mark-spam"], .markSpam),
             (["erase", "--text", "r", "--yes"], .erase(reason: "r")), (["withdraw"], .withdraw),
             (["mark-read"], .markRead),
             (
@@ -157,9 +157,9 @@ import Testing
                     }
                 )
             ),
-            (["tag", "--tag", "t"], .addTag("t")), (["untag", "--tag", "t"], .removeTag("t")),
+            (["add-tag", "--text", "t"], .addTag("t")), (["remove-tag", "t"], .removeTag("t")),
             (["undo-merge"], .undoMerge),
-            (["survey", "--rating", "5", "--text", "t"], .rate(rating: 5, text: "t")),
+            (["rate", "--rating", "5", "--text", "t"], .rate(rating: 5, text: "t")),
         ]
         for (arguments, action) in expected {
             let name = arguments[0]
@@ -173,7 +173,7 @@ import Testing
         ["case", "escalate", id, "--text", "r", "--to-team", "t", "--to-supervisor"],
         ["case", "escalate", id, "--text", "-", "--summary", "-", "--to-supervisor"],
         ["case", "resolve", id, "--note", "-", "--text", "-"],
-        // A former name of an internal text must never reach the customer.
+        // A text that was meant to be internal must never reach the customer.
         ["case", "reply", id, "--notes", "n"], ["case", "resolve", id, "--reason", "r"],
         ["case", "reply", id, "a", "--text", "b"], ["case", "reply", id, "two", "words"],
         ["case", "update", id], ["case", "rate", id, "--rating", "6"],

@@ -72,7 +72,7 @@ import Testing
                 at: Timestamp(rawValue: 50),
                 actor: UserID("anna"),
                 role: .agent,
-                isStaffOnly: event.redactedForRequester() == nil,
+                isInternal: event.redactedForRequester() == nil,
                 hasRaw: true
             )
         )

@@ -26,7 +26,7 @@ package struct EntryContext: Sendable {
         actor: UserID,
         role: Role,
         isByLink: Bool = false,
-        isStaffOnly: Bool,
+        isInternal: Bool,
         hasRaw: Bool
     ) {
         self.number = number
@@ -35,7 +35,7 @@ package struct EntryContext: Sendable {
         self.actor = actor
         self.role = role
         self.isByLink = isByLink
-        self.isInternal = isStaffOnly
+        self.isInternal = isInternal
         self.hasRaw = hasRaw
     }
 }

@@ -9,7 +9,7 @@ import Testing
     private static let mail = MailContext(domain: "example.com")
 
     private func created(_ change: (inout NewCase) -> Void) throws(CaseRefusal) -> CaseStep {
-        var new = Fixture.newCase(asAssignee: true)
+        var new = Fixture.newCase(assignToMe: true)
         (new.title, new.firstMessage.text) = ("", "She is rude.")
         change(&new)
         var command = Fixture.command(.create(new), by: .agent)

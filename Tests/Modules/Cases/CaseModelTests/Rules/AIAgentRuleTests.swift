@@ -49,7 +49,7 @@ import Testing
         let word = CaseAction.reply(CaseMessage(text: "Try the fuse."))
         let own = Fixture.record(.open, assignee: .ai)
         let acts: [(CaseRecord?, CaseAction, Fixture.Who)] = [
-            (nil, .create(Fixture.newCase(asAssignee: true)), .ai),
+            (nil, .create(Fixture.newCase(assignToMe: true)), .ai),
             (Fixture.record(.new), .assignToMe, .ai), (Fixture.record(.new), word, .ai),
             (own, word, .assigneeAI), (own, .requestInfo(question: "Which lamp?"), .assigneeAI),
         ]

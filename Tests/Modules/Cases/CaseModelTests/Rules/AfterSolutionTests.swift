@@ -108,7 +108,7 @@ import Testing
         try solve(" ")
         #expect(record?.status == .resolved && record?.nextTimerAt == now + .days(7))
         record = nil
-        var call = Fixture.newCase(asAssignee: true)
+        var call = Fixture.newCase(assignToMe: true)
         call.channel = .phone
         try act(.create(call), by: .assignee)
         try solve("")
@@ -156,7 +156,7 @@ import Testing
         try act(.closeByTimer(asOf: now + .days(7)), by: .system, after: 7 * 86_400)
         // Case 2: the agent closes the case during a phone call.
         record = nil
-        var call = Fixture.newCase(asAssignee: true)
+        var call = Fixture.newCase(assignToMe: true)
         call.channel = .phone
         try act(.create(call), by: .assignee)
         try act(.close(notes: "told her which fuse"), by: .assignee)

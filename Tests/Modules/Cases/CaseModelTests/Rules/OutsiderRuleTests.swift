@@ -13,7 +13,7 @@ import Testing
         #expect(CaseMachine.decide(nil, known, at: Fixture.now, newID: Fixture.id).value != nil)
         // An agent may create a case for another team, but may not own it.
         #expect(Fixture.result(nil, create, by: .otherTeam).value?.record.status == .new)
-        let owned = CaseAction.create(Fixture.newCase(asAssignee: true))
+        let owned = CaseAction.create(Fixture.newCase(assignToMe: true))
         #expect(
             Fixture.result(nil, owned, by: .otherTeam).refusal == .wrongTeam(team: Fixture.support)
         )

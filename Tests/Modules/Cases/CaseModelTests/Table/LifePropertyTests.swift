@@ -209,7 +209,7 @@ private struct Life {
         nextID = CaseID.next(after: nextID, at: now, in: ShardID(3))
         let who = values.pick([Fixture.Who.requester, .agent, .supervisor, .ai, .thirdParty])
         var new = Fixture.newCase(
-            asAssignee: [.agent, .supervisor, .ai].contains(who) && values.flag()
+            assignToMe: [.agent, .supervisor, .ai].contains(who) && values.flag()
         )
         new.tags = ["\(Self.secret)-tag"]
         new.fields = [NamedValue("risk", Self.secret)]

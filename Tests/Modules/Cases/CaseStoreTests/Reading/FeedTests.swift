@@ -110,7 +110,7 @@ import Testing
 
     @Test func applyReportsTheDueTime() throws {
         let fixture = try ShardFixture()
-        let made = try fixture.succeed(People.anna, newCase(asAssignee: true))
+        let made = try fixture.succeed(People.anna, newCase(assignToMe: true))
         let until = noon + .seconds(60)
         fixture.log.add(
             command(People.anna, .park(reason: "r", until: until), on: made.id)

@@ -117,7 +117,7 @@ import Testing
         _ = try run(anna, .assignToMe, one)
         let hangup = CallReport(id: "c2", event: .hangup, at: .zero)
         _ = try run(People.mail, .reportCall(hangup), one)
-        let two = try run(anna, newCase("On a call", asAssignee: true), nil)
+        let two = try run(anna, newCase("On a call", assignToMe: true), nil)
         _ = try run(anna, .link(CaseLinkRecord(kind: .relatedTo, other: two)), one)
         _ = try run(anna, .receiveMerge(MergeSource(id: two, version: 1)), one)
         _ = try run(anna, .merge(MergeOrder(target: one, version: 1)), two)
@@ -127,7 +127,7 @@ import Testing
 
     private func walkEnds(_ fixture: ShardFixture, _ run: Run) throws {
         let anna = People.anna
-        let one = try run(anna, newCase("Ends well", asAssignee: true), nil)
+        let one = try run(anna, newCase("Ends well", assignToMe: true), nil)
         _ = try run(anna, .resolve(note: "n", message: "m"), one)
         _ = try run(People.kim, .reply(CaseMessage(text: "Thanks!")), one)
         _ = try run(anna, .resolve(note: "", message: ""), one)

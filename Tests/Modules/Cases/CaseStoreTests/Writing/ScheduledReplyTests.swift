@@ -105,7 +105,7 @@ import Testing
     }
 
     @Test func aTeammatesReplyLeavesAtItsTimeAndTheAssigneeStays() throws {
-        let id = try fixture.succeed(People.anna, newCase(asAssignee: true)).id
+        let id = try fixture.succeed(People.anna, newCase(assignToMe: true)).id
         try schedule(by: People.bo, on: id)
         try sweep(at: due)
         #expect(try sent(id).map(\.by) == [People.bo.id])
@@ -149,7 +149,7 @@ import Testing
     }
 
     @Test func removedAuthorsReplyComesBackBeforeTheAssignee() throws {
-        let id = try fixture.succeed(People.anna, newCase(asAssignee: true)).id
+        let id = try fixture.succeed(People.anna, newCase(assignToMe: true)).id
         try fixture.succeed(People.anna, .resolve(note: "", message: "Done."), on: id)
         try schedule(by: People.boss, on: id)
         try fixture.apply(.assigneeGone(epoch: firstEpoch, user: People.boss.id, limit: 9))

@@ -16,7 +16,7 @@ import Testing
 
     /// Creates a resolved case that is due to close in seven days.
     private func resolve() throws -> CaseID {
-        let made = try fixture.succeed(People.anna, newCase(asAssignee: true))
+        let made = try fixture.succeed(People.anna, newCase(assignToMe: true))
         try fixture.succeed(People.anna, .resolve(note: "n", message: "m"), on: made.id)
         return made.id
     }
@@ -31,7 +31,7 @@ import Testing
 
     @Test func aResolvedUrgentCaseAlertsAgainAfterARejectionButNotAfterAThankYou() throws {
         func alertsAgain(after answer: CaseAction) throws -> Bool {
-            let id = try fixture.succeed(People.anna, newCase(priority: .urgent, asAssignee: true))
+            let id = try fixture.succeed(People.anna, newCase(priority: .urgent, assignToMe: true))
                 .id
             try fixture.succeed(People.system, .supervisorAlert(.urgent), on: id)
             try fixture.succeed(People.anna, .resolve(note: "n", message: "m"), on: id)
@@ -44,7 +44,7 @@ import Testing
 
     @Test func onlyAutoCloseWaitsForMailboxes() throws {
         let solved = try resolve()
-        let parked = try fixture.succeed(People.anna, newCase(asAssignee: true)).id
+        let parked = try fixture.succeed(People.anna, newCase(assignToMe: true)).id
         try fixture.succeed(People.anna, .park(reason: "r", until: noon + .days(8)), on: parked)
         fixture.log.now = noon + .days(9)
         let reads = [MailboxRead(queue: People.queue.id, at: .zero)]
@@ -78,7 +78,7 @@ import Testing
 
     @Test func restoreDelaysOnlyAlreadyOverdueAutoCloses() throws {
         let overdue = try resolve()
-        let parked = try fixture.succeed(People.anna, newCase(asAssignee: true)).id
+        let parked = try fixture.succeed(People.anna, newCase(assignToMe: true)).id
         try fixture.succeed(People.anna, .park(reason: "r", until: noon + .days(7)), on: parked)
         fixture.log.now = noon + .days(2)
         let later = try resolve()
@@ -186,7 +186,7 @@ import Testing
     }
 
     @Test func parkedCaseReopensWhenDue() throws {
-        let made = try fixture.succeed(People.anna, newCase(asAssignee: true))
+        let made = try fixture.succeed(People.anna, newCase(assignToMe: true))
         let until = noon + .seconds(600)
         try fixture.succeed(People.anna, .park(reason: "stock", until: until), on: made.id)
         fixture.log.now = until
@@ -236,7 +236,7 @@ import Testing
 
     @Test func sweepProcessesAMaximumSizePage() throws {
         for _ in 0..<StoreLimits.sweepPageMax + 1 {
-            let new = newCase(asAssignee: true)
+            let new = newCase(assignToMe: true)
             fixture.log.add(command(People.anna, new))
         }
         let results = try fixture.applyPending()
@@ -256,10 +256,10 @@ import Testing
     @Test func removedAssigneesLiveCasesAreReleased() throws {
         var ids: [CaseID] = []
         for _ in 0..<3 {
-            ids.append(try fixture.succeed(People.anna, newCase(asAssignee: true)).id)
+            ids.append(try fixture.succeed(People.anna, newCase(assignToMe: true)).id)
         }
         let resolved = try resolve()
-        let other = try fixture.succeed(People.bo, newCase(asAssignee: true)).id
+        let other = try fixture.succeed(People.bo, newCase(assignToMe: true)).id
         let gone = ShardCommand.assigneeGone(
             epoch: firstEpoch,
             user: People.anna.id,
@@ -280,7 +280,7 @@ import Testing
             (People.anna, .assignToMe, ids[0]),
             (People.boss, .assign(People.facts(People.anna)), ids[0]),
             (People.boss, .transferToAgent(People.facts(People.anna), reason: "r"), other),
-            (People.anna, newCase(asAssignee: true), nil),
+            (People.anna, newCase(assignToMe: true), nil),
             (People.anna, .reply(CaseMessage(text: "bye")), ids[0]),
         ]
         for (who, action, id) in late {

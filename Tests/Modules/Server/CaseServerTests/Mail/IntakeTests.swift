@@ -107,11 +107,11 @@ import Testing
         _ node: RunningNode,
         _ id: String,
         _ token: String,
-        wholeTexts: Bool = false
+        includeQuoted: Bool = false
     ) async throws -> [Entry] {
         let request = ListEntriesRequest.with {
             $0.caseIDText = id
-            $0.includeQuoted = wholeTexts
+            $0.includeQuoted = includeQuoted
         }
         let page: ListEntriesResponse = try await node.call(
             "Cases/ListEntries",
@@ -327,7 +327,7 @@ import Testing
         #expect(short.text == "Still dead")
         #expect(short.interaction.first { $0.name == "quoted_lines" }?.value == "3")
         let whole = try #require(
-            try await history(node, first.idText, supervisor, wholeTexts: true).last
+            try await history(node, first.idText, supervisor, includeQuoted: true).last
         )
         #expect(whole.text.hasSuffix("> Try again"))
         #expect(!whole.interaction.contains { $0.name == "quoted_lines" })
