@@ -13,7 +13,7 @@ package final class Features: Sendable {
     /// The maximum request size. It is large enough for the longest text plus the largest allowed
     /// fields, tags and channel information.
     package static let requestBytesMax = 1 << 20
-    /// The maximum size of an intake request: the largest mail plus message overhead.
+    /// The maximum size of an intake request: the largest email plus message overhead.
     package static let contactBytesMax = IntakeLimits.mailBytesMax + (64 << 10)
     /// The services for clients.
     package static let services = [
@@ -35,7 +35,7 @@ package final class Features: Sendable {
     ///   - router: receives the client RPCs, and the gate that authenticates them.
     ///   - coordinator: reserves room within an agent's case limit before a case is assigned.
     ///   - cluster: serves the cluster RPCs.
-    ///   - mailSecretPath: the file with the mail relay's password or token. Empty if there is
+    ///   - mailSecretPath: the file with the email relay's password or token. Empty if there is
     ///     none.
     ///   - scratchPath: the directory for temporary copies of stores.
     ///   - rescue: keeps the rescue file.
@@ -137,7 +137,7 @@ package final class Features: Sendable {
             mail.start()
             async let filing: Void = sentCopies.run()
             await untilCancelled()
-            // Wait for mail in flight, so that stopping a node causes no duplicates.
+            // Wait for email in flight, so that stopping a node causes no duplicates.
             await mail.stop()
             await filing
             await sentCopies.flush()
@@ -208,7 +208,7 @@ package final class Features: Sendable {
         )
         jobs.append { await problems.run() }
 
-        // The calls below carry whole mails and files.
+        // The calls below carry whole emails and files.
         router.messageBytesMax = Self.contactBytesMax
         intake.register(in: &router)
         context.serve(

@@ -89,7 +89,7 @@ import Testing
                 try await node.ctl(
                     "case note \(id) '![](attachment:\(name))' \(option)",
                     as: office.eva,
-                    refuses: "no picture among its files"
+                    refuses: "no picture among its attachments"
                 )
             }
 

@@ -43,7 +43,7 @@ extension WireError {
     static let fileDamaged = WireError(
         code: Code.dataLoss,
         kind: .attachmentDamaged,
-        message: "this file is damaged, and no node that responds has a good copy"
+        message: "this attachment is damaged, and no node that responds has a good copy"
     )
 
     var isFileDamaged: Bool { detail.kind == ErrorKind.attachmentDamaged.rawValue }
@@ -201,9 +201,12 @@ extension WireError {
         case .notDue(let boundary):
             (Code.failedPrecondition, .notDue, "boundary", "not before \(boundary)")
         case .wrongNight(let expected):
-            (Code.aborted, .wrongArchiveRun, "number", "night \(expected) comes next")
+            (Code.aborted, .wrongArchiveRun, "number", "archive run \(expected) comes next")
         case .nightRunning(let number):
-            (Code.failedPrecondition, .archiveRunActive, "number", "night \(number) is running")
+            (
+                Code.failedPrecondition, .archiveRunActive, "number",
+                "archive run \(number) is running"
+            )
         case .nightIncomplete(let missing):
             (
                 Code.failedPrecondition, .archiveRunIncomplete, "number",

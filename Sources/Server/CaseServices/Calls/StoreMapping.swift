@@ -6,10 +6,10 @@ import Mail
 import Primitives
 
 extension Entry {
-    /// Whether `text` omits part of the mail, such as its quoted history.
+    /// Whether `text` omits part of the email, such as its quoted history.
     var isFolded: Bool { detail("quoted_lines") != nil }
 
-    /// Replaces the shortened text with the mail's full text.
+    /// Replaces the shortened text with the email's full text.
     mutating func unfold(to whole: String) {
         guard whole.utf8.count > text.utf8.count else { return }
         text = whole

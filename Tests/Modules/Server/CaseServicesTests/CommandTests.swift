@@ -101,7 +101,7 @@ import Testing
     @Test func everyValidationErrorNamesItsField() {
         let pair = NamedValue("", "")
         let faults: [(Action?, String)] = [
-            (nil, "action"), (.reply(.init()), "comment.text"),
+            (nil, "action"), (.reply(.init()), "reply.text"),
             (.note(.init()), "note.text"),
             (.assign(.init()), "assign.agent"),
             (.assign(.with { $0.agent = "nobody" }), "assign.agent"),
@@ -123,10 +123,10 @@ import Testing
             (.update(.with { $0.requesterEmail = "ann at home" }), "update.requester_email"),
             (.update(.with { $0.fields = [pair] }), "update.fields"),
             (.addTag(.init()), "add_tag.tag"),
-            (.link(.init()), "link.kind"), (.link(.with { $0.kind = .relatedTo }), "link.case_id"),
+            (.link(.init()), "link.kind"), (.link(.with { $0.kind = .relatedTo }), "link.id"),
             (
                 .link(.with { ($0.kind, $0.idText) = (.relatedTo, "0000000000001") }),
-                "link.case_id"
+                "link.id"
             ),
             (.rate(SatisfactionRating(rating: 0)), "rate.rating"),
             (.rate(SatisfactionRating(rating: 6)), "rate.rating"),
@@ -225,7 +225,7 @@ import Testing
         #expect(try user { $0.identity = UserID("mailto:Known@Example.com") } == "rolf")
         #expect(try user { $0.identity = UserID("visitor:7") } == "visitor:7")
         let typo = Requester(identity: UserID("rofl"))
-        #expect(field { $0.requester = typo } == "requester.user")
+        #expect(field { $0.requester = typo } == "requester.identity")
         #expect(try user { $0.email = "known@example.com" } == "rolf")
         #expect(try user { $0.email = "x@example.com" } == "mailto:x@example.com")
         #expect(try user { $0.phone = "+46" } == "tel:+46")
@@ -265,12 +265,12 @@ import Testing
     @Test func everyValidationErrorNamesItsField() {
         #expect(field { $0.message = "" } == "message")
         #expect(field { $0.queue = "none" } == "queue")
-        #expect(field { $0.requester?.email = "ann at home" } == "requester.address")
+        #expect(field { $0.requester?.email = "ann at home" } == "requester.email")
         #expect(field { $0.tags = ["a", ""] } == "tags[1]")
         #expect(field { $0.fields = [NamedValue("", "v")] } == "fields")
         #expect(field { $0.links = [.init()] } == "links[0].kind")
         #expect(
-            field { $0.links = [.with { $0.kind = .relatedTo }] } == "links[0].case_id"
+            field { $0.links = [.with { $0.kind = .relatedTo }] } == "links[0].id"
         )
     }
 }

@@ -44,7 +44,7 @@ import Testing
             ),
             (.keyReused, Code.alreadyExists, "key-reused", "idempotency_key"),
             (.assigneeActive(id), Code.failedPrecondition, "assignee-active", ""),
-            (.unreachable(action: .reply), Code.failedPrecondition, "unreachable", "comment"),
+            (.unreachable(action: .reply), Code.failedPrecondition, "unreachable", "reply"),
             (.draftsOnly(QueueID("q")), Code.permissionDenied, "drafts-only", ""),
         ]
         for (refusal, code, kind, field) in table {
@@ -60,12 +60,12 @@ import Testing
     }
 
     @Test func malformedRequestMapsToInvalidArgument() {
-        let error = WireError(RequestError("requester.address", "is too long"))
+        let error = WireError(RequestError("requester.email", "is too long"))
         #expect(error.code == Code.invalidArgument)
         #expect(error.detail.kind == "invalid")
-        #expect(error.detail.field == "requester.address")
+        #expect(error.detail.field == "requester.email")
         #expect(!error.detail.refused && !error.detail.outcomeUnknown)
-        #expect(error.message == "requester.address: is too long")
+        #expect(error.message == "requester.email: is too long")
     }
 
     @Test func caseIDParseErrorsNameTheField() throws {

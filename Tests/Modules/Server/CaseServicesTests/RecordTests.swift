@@ -110,7 +110,7 @@ enum RecordSamples {
             "endedAt: must not be before startedAt"
         ),
         ("\"visitor\": {", "\"guest\": {", "visitor: missing"),
-        ("Anna@Example.com", "Anna", "visitor.email: must be a mail address"),
+        ("Anna@Example.com", "Anna", "visitor.email: must be an email address"),
         ("070-123 45 67", "call me", "visitor.phone: must be a number like +46701234567"),
         ("\"verified\": true", "\"verified\": \"yes\"", "visitor.verified: must be true or false"),
         (

@@ -137,10 +137,10 @@ import Testing
                     "p"
                 ),
                 (
-                    .assignedFrom(.escalated, until: nil), .assignment, "", "assigned-from", "",
+                    .assignedFrom(.escalated, until: nil), .assignment, "", "assigned_from", "",
                     "escalated"
                 ),
-                (.declined(by: anna), .assignment, "", "declined-by", "", "anna"),
+                (.declined(by: anna), .assignment, "", "declined_by", "", "anna"),
                 (
                     .resolved(at: .zero, dueAt: at), .status, "", "resolved",
                     "1970-01-01T00:00:00.000Z", "1970-01-02T00:00:00.000Z"
@@ -154,7 +154,7 @@ import Testing
                 (.tagChanged(tag: "t", added: false), .field, "", "tag", "t", ""),
                 (
                     .linked(CaseLinkRecord(kind: .relatedTo, other: Self.other)), .field, "",
-                    "related-to", "", Self.other.description
+                    "related_to", "", Self.other.description
                 ),
                 (
                     .rated(SatisfactionRating(rating: 4, text: "s")), .rating, "s", "rating", "",

@@ -83,7 +83,7 @@ extension IntakeJob {
     mutating func runAfterRestore(_ restoration: Restoration) async throws -> SubmitResponse {
         guard try await context.find(.erased, of: contact.externalKey) == nil else {
             throw WireError.invalid(
-                "mail",
+                "email",
                 "was read again after a restore, and its case is erased"
             )
         }

@@ -55,7 +55,7 @@ extension ServiceContext {
     }
 
     private func admit(_ actor: Actor, _ call: RPCContext) throws(WireError) {
-        // A caller with the intake role may only call `Submit`, which delivers an incoming mail,
+        // A caller with the intake role may only call `Submit`, which delivers an incoming email,
         // chat or call.
         guard actor.role != .intake || call.path == IntakeMethods.submit.path else {
             throw .forbidden(actor.role, needs: "a token that does not belong to an intake channel")

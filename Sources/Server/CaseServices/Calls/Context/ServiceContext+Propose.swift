@@ -144,6 +144,6 @@ extension ShardCommand {
 }
 
 extension SystemState {
-    /// The queue for incoming mails, chats and calls that match no other queue.
+    /// The queue for incoming emails, chats and calls that match no other queue.
     var defaultQueueRef: QueueRef? { queueRef(settings.defaultQueue) }
 }

@@ -91,7 +91,7 @@ extension CaseLink {
         }
         return CaseLinkRecord(
             kind: try Check.present(kind, "\(field).kind"),
-            other: try CaseID(field: "\(field).case_id", idText)
+            other: try CaseID(field: "\(field).id", idText)
         )
     }
 }

@@ -10,12 +10,12 @@ package protocol DirectoryLookup {
     func hasTeam(named name: String) -> Bool
     /// The definition of the custom field of this name, if there is one.
     func customField(named name: String) -> CustomField?
-    /// Returns the requester identified by this mail address or phone number, or nil if neither
+    /// Returns the requester identified by this email address or phone number, or nil if neither
     /// identifies one.
     func requesterUser(address: String, phone: String) -> UserID?
     /// Whether the directory has a customer of this name.
     func hasRequester(named name: String) -> Bool
-    /// Returns a requester's display name and first mail address from the directory. Unknown values
+    /// Returns a requester's display name and first email address from the directory. Unknown values
     /// are empty.
     func details(of requester: UserID) -> (name: String, address: String)
     /// The country code assumed for national phone numbers, or empty if none is set.
@@ -74,7 +74,7 @@ extension CreateRequest {
     ) throws(RequestError) -> Requester {
         let requester = requester ?? Requester()
         let name = requester.name
-        let address = try requester.email.emailAddress("requester.address")
+        let address = try requester.email.emailAddress("requester.email")
         let phone = requester.phone.number(directory)
         if actor.role == .requester {
             let known = directory.details(of: actor.id)
@@ -107,7 +107,7 @@ extension CreateRequest {
             )
         }
         guard let known = [name, address, phone].first(where: { !$0.isEmpty }) else {
-            throw RequestError("requester", "needs a user, an address, a phone or a name")
+            throw RequestError("requester", "needs an identity, an email, a phone or a name")
         }
         // Mark the requester as unverified. It is impossible to sign in as an unverified user,
         // so no customer can read this case.
@@ -125,7 +125,7 @@ extension CreateRequest {
         }
         guard let uri = ContactURI.typed(given, countryCode: directory.countryCode) else {
             throw RequestError(
-                "requester.user",
+                "requester.identity",
                 "is no customer in the directory, email address, phone number or visitor:ID"
             )
         }
@@ -184,7 +184,7 @@ extension AssignToMeAction {
 
 extension ReplyAction {
     func action(_ directory: some DirectoryLookup) throws(RequestError) -> CaseAction {
-        var message = CaseMessage(text: try Check.required(text, "comment.text"))
+        var message = CaseMessage(text: try Check.required(text, "reply.text"))
         message.isFromCustomer = fromCustomer
         return .reply(message)
     }

@@ -12,7 +12,7 @@ package struct EntryContext: Sendable {
     package var at: Timestamp
     package var actor: UserID
     package var role: Role
-    /// True if the actor signed in through the link in a mail.
+    /// True if the actor signed in through the link in an email.
     package var isByLink: Bool
     /// True if only staff may read the entry.
     package var isInternal: Bool
@@ -63,6 +63,13 @@ extension Entry {
         (plainText, cc, bcc) = (nil, [], [])
     }
 
+    /// The API's names for the fields that events store under another one.
+    private static let fieldWords = [
+        FieldName.requesterEmail: "requester.email",
+        FieldName.requesterSignedIn: "requester.signed_in",
+        FieldName.unread: "has_unread_feedback",
+    ]
+
     private mutating func fill(_ event: CaseEvent) {
         switch event {
         case .created(let new):
@@ -81,7 +88,7 @@ extension Entry {
             set(.scheduledReply, text: reply.text, field: "scheduled", to: reply.sendAt.description)
             if let interaction = reply.interaction { set(interaction) }
             articles = reply.articles
-        case .replyHeld(let reason): set(.scheduledReply, field: "held", to: reason.label)
+        case .replyHeld(let reason): set(.scheduledReply, field: "held", to: reason.word)
         case .scheduleEnded(let isSent): set(.scheduledReply, field: isSent ? "sent" : "discarded")
         case .interactionAttached(let interaction, let text):
             kind = .interaction
@@ -109,23 +116,24 @@ extension Entry {
         case .waiting(.external(let party, let reason)):
             set(.status, text: reason, field: "waiting", to: party)
         case .assignedFrom(let status, _):
-            set(.assignment, field: "assigned-from", to: status.label)
-        case .declined(let by): set(.assignment, field: "declined-by", to: by.rawValue)
+            set(.assignment, field: "assigned_from", to: status.label)
+        case .declined(let by): set(.assignment, field: "declined_by", to: by.rawValue)
         case .resolved(let at, let dueAt):
             set(.status, field: "resolved", from: at.description, to: dueAt.description)
         case .reopened: set(.status, field: "reopened")
-        case .fieldChanged(let name, let from, let to): set(.field, field: name, from: from, to: to)
+        case .fieldChanged(let name, let from, let to):
+            set(.field, field: Self.fieldWords[name] ?? name, from: from, to: to)
         case .tagChanged(let tag, let added):
             set(.field, field: "tag", from: added ? "" : tag, to: added ? tag : "")
         case .linked(let link):
-            set(.field, field: link.kind.label, to: link.other.description)
-        case .mergedInto(let id): set(.field, field: LinkKind.mergedInto.label, to: "\(id)")
-        case .mergeUndone(let id): set(.field, field: LinkKind.mergedInto.label, from: "\(id)")
+            set(.field, field: link.kind.word, to: link.other.description)
+        case .mergedInto(let id): set(.field, field: LinkKind.mergedInto.word, to: "\(id)")
+        case .mergeUndone(let id): set(.field, field: LinkKind.mergedInto.word, from: "\(id)")
         case .mergeReceived(let source):
-            set(.field, field: LinkKind.mergedFrom.label, to: "\(source.id)")
-        case .mergeUnlinked(let id): set(.field, field: LinkKind.mergedFrom.label, from: "\(id)")
-        case .rated(let survey):
-            set(.rating, text: survey.text, field: "rating", to: String(survey.rating))
+            set(.field, field: LinkKind.mergedFrom.word, to: "\(source.id)")
+        case .mergeUnlinked(let id): set(.field, field: LinkKind.mergedFrom.word, from: "\(id)")
+        case .rated(let given):
+            set(.rating, text: given.text, field: "rating", to: String(given.rating))
         case .erased(let reason): set(.erased, text: reason)
         case .redacted(let redaction) where redaction.words != nil: set(.redaction, field: "words")
         case .redacted(let redaction):
@@ -134,26 +142,26 @@ extension Entry {
         case .sla(let goal, let isLate):
             set(
                 .status,
-                field: "service-level",
-                from: "\(goal)",
-                to: isLate ? "late" : "nearly late"
+                field: "sla",
+                from: goal == .answer ? "response" : "resolution",
+                to: isLate ? "overdue" : "due_soon"
             )
-        case .supervisorAlerted(let reason): set(.status, field: "help", to: reason.label)
+        case .supervisorAlerted(let reason): set(.status, field: "alert", to: reason.word)
         case .senderMarked(let sender):
-            set(.field, field: "sender", from: sender.email, to: "\(sender.kind)")
+            set(.field, field: "sender", from: sender.email, to: sender.kind.word)
         case .reviewed(let review):
-            set(.review, text: review.comment, field: "mark", to: "\(review.rating)")
+            set(.review, text: review.comment, field: "rating", to: "\(review.rating)")
         case .triggered(let run):
             set(.field, text: run.names.joined(separator: "\n"), field: "triggers")
-        case .alertDismissed: set(.status, field: "helped")
+        case .alertDismissed: set(.status, field: "alert_dismissed")
         case .repliesUnseen(_, let mail):
-            set(.delivery, field: mail == nil ? "no-address" : "emailed")
+            set(.delivery, field: mail == nil ? "no_email" : "emailed")
             to = mail.map { [$0.sentTo] } ?? []
         case .deliveryEnded(let report):
             set(
                 .delivery,
                 text: report.failure,
-                field: report.failure.isEmpty ? "delivered" : "not-delivered"
+                field: report.failure.isEmpty ? "delivered" : "not_delivered"
             )
             (entry, to) = (report.entry, report.recipient.isEmpty ? [] : [report.recipient])
         }
@@ -248,6 +256,11 @@ extension Entry {
     private mutating func addDetail(_ name: String, _ value: String) {
         if detail(name) == nil { interaction.append(NamedValue(name, value)) }
     }
+}
+
+extension ProtoEnumeration {
+    /// The value as JSON spells it.
+    fileprivate var word: String { label.snakeCased }
 }
 
 extension String {

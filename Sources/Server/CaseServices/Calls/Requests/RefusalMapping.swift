@@ -134,8 +134,8 @@ extension WireError {
             (
                 Code.permissionDenied, .notByLink, action.label,
                 """
-                \(action.label) is not possible by the link in a mail, which only lets you read, \
-                answer and rate its case: sign in, or ask the centre
+                \(action.label) is not possible by the link in an email, which only lets you read, \
+                answer and rate its case: sign in, or ask the help desk
                 """
             )
         case .notAssignee(let action):
@@ -171,7 +171,7 @@ extension WireError {
         case .overLimit(let agent, let maximum):
             (
                 Code.failedPrecondition, .overLimit, "agent",
-                "\(agent) has \(maximum) cases, which is the maximum"
+                "\(agent) has \(maximum) cases, which is their case limit"
             )
         case .notDue(let dueAt):
             (Code.failedPrecondition, .notDue, "", "not before \(dueAt)")
@@ -193,7 +193,7 @@ extension WireError {
         case .assigneeActive(let assignee):
             (
                 Code.failedPrecondition, .assigneeActive, "",
-                "\(assignee) has the case and is at work: ask them, or a supervisor"
+                "\(assignee) has the case and is active: ask them, or a supervisor"
             )
         case .draftsOnly(let queue):
             (
@@ -203,7 +203,7 @@ extension WireError {
         case .unreachable(let action):
             (
                 Code.failedPrecondition, .unreachable, action.label,
-                "nobody would read it: add the customer's mail address, or call them"
+                "nobody would read it: add the customer's email address, or call them"
             )
         case .unchanged:
             (Code.failedPrecondition, .alreadyDone, "", "the case needs no change")

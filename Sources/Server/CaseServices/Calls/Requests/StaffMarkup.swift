@@ -12,7 +12,10 @@ extension CaseAction {
         for (field, text) in messages where text.contains(Markdown.imageScheme) {
             guard let name = Markdown(message: text, images: files.imageNames).missingImage
             else { continue }
-            throw .invalid(field, "shows \(name.prefix(100)), which is no picture among its files")
+            throw .invalid(
+                field,
+                "shows \(name.prefix(100)), which is no picture among its attachments"
+            )
         }
     }
 
@@ -20,7 +23,7 @@ extension CaseAction {
     private var messages: [(field: String, text: String)] {
         switch self {
         case .create(let new): [("message", new.firstMessage.text)]
-        case .reply(let message): [("comment.text", message.text)]
+        case .reply(let message): [("reply.text", message.text)]
         case .note(let text): [("note.text", text)]
         case .forward(_, let text, _): [("forward.text", text)]
         case .sendLater(let text, _, _): [("send_later.text", text)]

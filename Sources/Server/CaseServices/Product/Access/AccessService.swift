@@ -89,7 +89,7 @@ struct AccessService: Sendable {
         if state.settings.timeZone == ClusterSettings().timeZone, !request.timeZone.isEmpty,
             let zone = ZoneFiles.rules(named: request.timeZone)
         {
-            settings.append(NamedValue("zone", request.timeZone))
+            settings.append(NamedValue("time-zone", request.timeZone))
             settings.append(QueueRules.offsets(of: zone, now: context.clock.now()))
         }
         let id = UserID(User.suggestedName(forEmail: request.email, displayName: title))

@@ -313,7 +313,7 @@ extension GetOriginalEmail: CaseRead {
                 code: WireError.Code.notFound,
                 kind: .notFound,
                 field: "entry",
-                message: "this entry has no raw message"
+                message: "this entry has no original email"
             )
         }
         return GetOriginalEmailResponse.with { $0.content = .init(bytes) }

@@ -40,7 +40,7 @@ struct CasesService: Sendable {
             guard request.send || request.cc.isEmpty else {
                 throw WireError.invalid("cc", "needs a message that is sent")
             }
-            if request.send { try requireOutside([new.requester.email], "requester.address") }
+            if request.send { try requireOutside([new.requester.email], "requester.email") }
             let copies = try copies(to: request.cc, bcc: request.bcc)
             let shard = context.shard(of: scope)
             try context.follow(shard, reply.context)
@@ -155,7 +155,7 @@ struct CasesService: Sendable {
             {
                 throw WireError.invalid(
                     "forward.to",
-                    "is an address of the centre: transfer the case"
+                    "is an address of the help desk: transfer the case"
                 )
             }
             if actor.isVisitor, case .update(let update) = action {
@@ -194,7 +194,7 @@ struct CasesService: Sendable {
         }
     }
 
-    /// Lets the triggers read a visitor's comment, as `Visitors/Send` does.
+    /// Lets the triggers read a visitor's reply, as `Visitors/Send` does.
     private func finish(
         line command: CaseCommand,
         of id: CaseID,
@@ -226,7 +226,7 @@ struct CasesService: Sendable {
     private func requireOutside(_ addresses: [String], _ field: String) throws(WireError) {
         let state = context.system.machine.state
         for address in addresses where state.isOwn(address: address) {
-            throw .invalid(field, "\(address) is an address of the centre")
+            throw .invalid(field, "\(address) is an address of the help desk")
         }
     }
 
@@ -235,7 +235,7 @@ struct CasesService: Sendable {
     private func check(_ sender: Sender) throws(WireError) {
         let state = context.system.machine.state
         guard sender.kind == .other || !state.isOwn(address: sender.email) else {
-            throw .invalid("mark_sender.address", "is an address of the centre")
+            throw .invalid("mark_sender.email", "is an address of the help desk")
         }
         guard sender.kind == .customer, let holder = state.requester(forAddress: sender.email),
             state.user(holder) != nil
@@ -243,7 +243,7 @@ struct CasesService: Sendable {
         throw WireError(
             code: WireError.Code.alreadyExists,
             kind: .otherCustomer,
-            field: "address",
+            field: "mark_sender.email",
             message:
                 "the address belongs to the customer \(holder): an admin can move it with casectl requester set"
         )

@@ -258,7 +258,7 @@ extension ServiceContext {
             guard actor.role != .requester else {
                 throw WireError.invalid(
                     "order",
-                    "is for staff: service-level deadlines are internal"
+                    "is for staff: SLA deadlines are internal"
                 )
             }
             query.sort = .due
@@ -337,7 +337,7 @@ extension ServiceContext {
             query.isInCall = true
         }
         guard request.query.isEmpty || actor.role != .requester else {
-            throw RequestError("words", "is for staff")
+            throw RequestError("query", "is for staff")
         }
         if !request.externalID.isEmpty {
             guard actor.role != .requester else {

@@ -4,7 +4,7 @@ import CaseStore
 import Primitives
 import ShardRuntime
 
-// Performs the steps of merges, and takes customers' comments from a merged case to its target.
+// Performs the steps of merges, and takes customers' replies from a merged case to its target.
 extension ServiceContext {
     typealias ReceiptReply = @Sendable (Result<CaseReceipt, WireError>) -> Void
 
@@ -164,7 +164,7 @@ extension ServiceContext {
         }
     }
 
-    /// Adds a customer's comment, which their closed case has refused, to the case that it is merged
+    /// Adds a customer's reply, which their closed case has refused, to the case that it is merged
     /// into.
     /// - Returns: the target's receipt if the caller may see the target, and otherwise one that tells
     ///   only of their own case. Nil if the case is not merged, or its target has ended.
@@ -200,7 +200,7 @@ extension ServiceContext {
             for number in 0..<UInt64(file.chunkCount) {
                 let chunk = ReadFilePart(.chunk(file: file.sha256, number: number))
                 guard let bytes = try await query(chunk, of: home)?.content else {
-                    throw WireError.invalid("files", "one has expired: upload it again")
+                    throw WireError.invalid("attachments", "one has expired: upload it again")
                 }
                 let put = ShardRequest.putChunk(
                     file: file.sha256,

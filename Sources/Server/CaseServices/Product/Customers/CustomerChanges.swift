@@ -168,7 +168,8 @@ extension CustomerService {
         requester.name = [record].latestName
         // A call from an unknown number has no name, and the next one should ring with theirs.
         if requester.name.isEmpty {
-            requester.name = try await customer(address.rawValue, "address", by: actor).latestName
+            requester.name = try await customer(address.rawValue, "requester_email", by: actor)
+                .latestName
         }
         if try await context.profiles(of: [requester.identity]).isEmpty {
             requester.identity = address
@@ -211,7 +212,7 @@ extension CustomerService {
         if let address = ContactURI.address(in: identity.rawValue),
             context.system.machine.state.isOwn(address: address)
         {
-            throw WireError.invalid("add_identities", "is an address of the centre")
+            throw WireError.invalid("add_identities", "is an address of the help desk")
         }
         guard let holder = try await context.profiles(of: [identity]).first,
             holder.id != known.profile?.id

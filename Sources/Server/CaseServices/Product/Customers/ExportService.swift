@@ -6,7 +6,7 @@ import Primitives
 import RPC
 import RPCServer
 
-/// Implements `casecluster.v1.Customers/Export`. It reads through the handlers of `Get`, `History` and
+/// Implements `casecluster.v1.Customers/Export`. It reads through the handlers of `Get`, `ListEntries` and
 /// `GetAttachment`, so a case is the same here as there.
 ///
 /// The walk takes the cases by ID. It reads each one's entries twice: first for themselves, and then

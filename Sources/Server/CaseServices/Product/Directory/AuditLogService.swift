@@ -5,7 +5,7 @@ import Primitives
 import RPC
 import RPCServer
 
-/// Implements `casecluster.v1.Directory/ListAuditLog`, `VerifyChanges` and `Restore` on the directory's
+/// Implements `casecluster.v1.Directory/ListAuditLog`, `VerifyAuditLog` and `Restore` on the directory's
 /// audit chain.
 struct AuditLogService: Sendable {
     /// The number of changes that a search for a removal reads at a time.

@@ -13,7 +13,7 @@ extension DirectoryService {
             guard let uri = ContactURI.typed(address, countryCode: countryCode) else {
                 throw WireError.invalid(
                     "queue.addresses[\(position)]",
-                    "is not a mail address, telephone number or widget:NAME"
+                    "is not an email address, telephone number or widget:NAME"
                 )
             }
             recipients.append(uri)

@@ -76,7 +76,7 @@ struct DirectoryService: Sendable {
                         $0.name = actor.id.rawValue
                         $0.role = .requester
                         $0.onlyCase = only.description
-                        // A session opened through a link in a mail gets its own key for encrypting
+                        // A session opened through a link in an email gets its own key for encrypting
                         // drafts. It cannot decrypt the drafts of the customer's regular sessions.
                         let reader = UserID("\(actor.id.rawValue) \(only)")
                         $0.draftKey = .init(context.seal.draftKey(of: reader))
@@ -183,7 +183,7 @@ struct DirectoryService: Sendable {
         var contacts: [String] = []
         for (position, address) in found.emails.enumerated() {
             guard let uri = ContactURI.mail(address) else {
-                throw WireError.invalid("user.addresses[\(position)]", "is not a mail address")
+                throw WireError.invalid("user.emails[\(position)]", "is not an email address")
             }
             contacts.append(uri)
         }

@@ -98,7 +98,7 @@ struct Assignments: Sendable {
         coordinator.ask(question) { _ in }
     }
 
-    /// Fetches the dispatch board: each agent's case count, and the waiting cases.
+    /// Fetches the dispatcher's status: each agent's case count, and the waiting cases.
     func dispatchStatus(
         by deadline: NIODeadline = .now() + .milliseconds(timeoutMilliseconds),
         _ reply: @escaping @Sendable (Result<DispatchStatus, WireError>) -> Void

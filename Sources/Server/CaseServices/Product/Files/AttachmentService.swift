@@ -44,7 +44,7 @@ struct AttachmentService: Sendable {
         let (isCustomer, holder) = (actor.role == .requester, actor.payer.name)
         if isCustomer, context.isShortOfSpace {
             throw WireError.attachmentCapacityExceeded(
-                "no files can be accepted just now: try again later"
+                "no attachments can be accepted just now: try again later"
             )
         }
         // A customer has one upload in line at a time, so that they can't fill the line.
@@ -63,7 +63,7 @@ struct AttachmentService: Sendable {
             // Clients don't retry this error. The desk would hold the file in memory while it
             // waits.
             throw WireError.attachmentCapacityExceeded(
-                "too many files in a short time: try again in \(wait / 60_000 + 1) min"
+                "too many attachments in a short time: try again in \(wait / 60_000 + 1) min"
             )
         }
         let name = context.system.machine.state.masked(text: FileName.safe(request.fileName))
@@ -150,7 +150,9 @@ extension ServiceContext {
                 upload: upload
             )
             guard try await propose(put, to: shard).refusalAsError.get() == .granted else {
-                throw WireError.attachmentCapacityExceeded("this case has no room for more files")
+                throw WireError.attachmentCapacityExceeded(
+                    "this case has no room for more attachments"
+                )
             }
         }
     }
@@ -172,7 +174,10 @@ extension ServiceContext {
                 // A token that does not decode is refused like a forged one.
                 let file = try? Attachment(decoding: file)
             else {
-                throw .invalid("files", "has a token that is not from your upload for this case")
+                throw .invalid(
+                    "attachments",
+                    "has a token that is not from your upload for this case"
+                )
             }
             return file
         }
@@ -204,7 +209,7 @@ extension ServiceContext {
         ).bytes
     }
 
-    /// Reads the full contents of a history entry's files, to attach them to a mail.
+    /// Reads the full contents of a history entry's files, to attach them to an email.
     func contents(
         _ files: [Attachment],
         of id: CaseID,
@@ -278,7 +283,7 @@ extension GetAttachment: CaseRead {
                 code: missing.code,
                 kind: .notFound,
                 field: "attachment",
-                message: "this file's content is not stored, or was lost in a restore"
+                message: "this attachment's content is not stored, or was lost in a restore"
             )
         }
         return .with {
@@ -305,13 +310,13 @@ extension [UInt8] {
 }
 
 extension WireError {
-    fileprivate static let filesTooLarge = invalid("files", "must have at most 25 MiB in all")
+    fileprivate static let filesTooLarge = invalid("attachments", "must have at most 25 MiB in all")
 
     fileprivate static func attachmentCapacityExceeded(_ message: String) -> WireError {
         WireError(
             code: Code.failedPrecondition,
             kind: .quotaExceeded,
-            field: "files",
+            field: "attachments",
             message: message
         )
     }

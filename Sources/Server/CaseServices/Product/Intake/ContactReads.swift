@@ -3,7 +3,7 @@ import CaseModel
 import CaseStore
 import Primitives
 
-// The shard queries that are used to route an incoming mail, chat or call to its case.
+// The shard queries that are used to route an incoming email, chat or call to its case.
 
 extension ReadRecord: ShardQuery {
     func read(_ shard: ShardReader) throws -> CaseRecord? { try shard.record(id) }

@@ -8,7 +8,7 @@ import ShardRuntime
 
 /// Detects duplicates and parts by their key, and records the case that each has reached.
 extension IntakeJob {
-    /// Registers the incoming message's external ID (`key`), such as a mail's Message-ID, to detect
+    /// Registers the incoming message's external ID (`key`), such as an email's Message-ID, to detect
     /// duplicates.
     /// - Returns: the message's case, if the message was already processed.
     mutating func claim() async throws -> CaseID? {
@@ -101,7 +101,7 @@ extension IntakeJob {
 
     /// Maps the thread's first Message-ID to this case, so that later replies in the thread reach
     /// the same case. This works even if the help desk joined the thread late and never received
-    /// the first mail.
+    /// the first email.
     private func recordThread(_ id: CaseID) async throws {
         // Another CaseCluster's IDs have our format too, and their thread is remembered.
         guard let root = contact.references.first,
@@ -118,7 +118,7 @@ extension IntakeJob {
         )
     }
 
-    /// The namespace in which `recordThread` stores each mail thread's first Message-ID. The
-    /// Message-IDs of received mails are stored under another user, so the two cannot collide.
+    /// The namespace in which `recordThread` stores each email thread's first Message-ID. The
+    /// Message-IDs of received emails are stored under another user, so the two cannot collide.
     static let threads = UserID(IdempotencyScope.channelPrefix + "threads")
 }

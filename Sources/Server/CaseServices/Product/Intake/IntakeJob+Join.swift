@@ -46,16 +46,16 @@ extension IntakeJob {
         where record.spam != nil && !record.isErased && contact.automatic != .bounce
             && answered(on: record.id).isEmpty:
             return try await create(after: record, by: senderRole)
-        // Discard automatic mail about a deleted case, such as a bounce, because it may quote
+        // Discard automatic email about a deleted case, such as a bounce, because it may quote
         // content that was erased.
         case (.deleted, .nobody):
             try await self.record(record.id)
             return try await respond(record.id, .attached, duplicate: false)
         case (.deleted, _) where isReread && record.isErased:
-            // Reject the mail instead of creating a new case from it, because it could contain text
+            // Reject the email instead of creating a new case from it, because it could contain text
             // that was erased.
             throw WireError.invalid(
-                "mail",
+                "email",
                 "was read again after a restore, and answers an erased case"
             )
         case (.closed, .nobody), (.archived, .nobody): break

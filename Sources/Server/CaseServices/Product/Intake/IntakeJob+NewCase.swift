@@ -4,7 +4,7 @@ import CaseModel
 import Mail
 import Primitives
 
-/// Creates a case for an incoming mail, chat or call. Also handles the automatic acknowledgement
+/// Creates a case for an incoming email, chat or call. Also handles the automatic acknowledgement
 /// and the link to an earlier case.
 extension IntakeJob {
     /// Builds the command that creates a case for the incoming message. If the message replies to a
@@ -19,7 +19,7 @@ extension IntakeJob {
         // A follow-up omits the quoted history, because the previous case already has it.
         let text = isFollowUp || contact.fullText.isEmpty ? contact.text : contact.fullText
         let sender = senderActor.id
-        // If the directory knows a caller's phone number, it supplies their name and mail address.
+        // If the directory knows a caller's phone number, it supplies their name and email address.
         let known = context.directory.details(of: sender)
         let isNamed = contact.sender.displayName != address.value || known.name.isEmpty
         var name = await profileName()
@@ -141,7 +141,7 @@ extension IntakeJob {
         return [NamedValue(CaseRecord.replyTo, address)]
     }
 
-    /// The address to send an acknowledgement to, as a URI. Nil if the mail may not get one.
+    /// The address to send an acknowledgement to, as a URI. Nil if the email may not get one.
     ///
     /// A sender can claim any address. Therefore no acknowledgement is sent to an address that the
     /// mail server reports as forged, or that appears only in Reply-To. Nor does a colleague get one
@@ -154,7 +154,7 @@ extension IntakeJob {
             !state.isOwn(address: address), contact.origin?.outsider == nil,
             !AutomaticText.echoesAcknowledgement(contact.title),
             // Mail from a web form can name any address as the customer. If trusted mail servers
-            // are configured, require proof that the mail came from the help desk's own form.
+            // are configured, require proof that the email came from the help desk's own form.
             contact.isOwnWord || state.settings.trustedEmailServers.isEmpty
                 || contact.origin?.proof == .proved
         else { return nil }
@@ -181,7 +181,7 @@ extension IntakeJob {
         )
     }
 
-    /// False if neither the queue, its AI agent nor any trigger would acknowledge the mail.
+    /// False if neither the queue, its AI agent nor any trigger would acknowledge the email.
     var mayBeAcknowledged: Bool {
         let state = context.system.machine.state
         return acknowledgedAddress != nil

@@ -4,16 +4,16 @@ import CaseModel
 import Mail
 import Primitives
 
-/// Matches delivery reports, such as bounces, to the case whose outgoing mail they are about.
+/// Matches delivery reports, such as bounces, to the case whose outgoing email they are about.
 extension IntakeJob {
-    /// If a bounce identifies only the recipient, it is matched to the last mail sent to that
+    /// If a bounce identifies only the recipient, it is matched to the last email sent to that
     /// recipient within this time. Mail servers stop retrying after four or five days.
     static let addressTime = TimeSpan.days(5)
     /// The maximum length of the reason recorded with a failure. The full report is stored as a
     /// note.
     static let reasonCharactersMax = 300
 
-    /// Records a bounce on the case, as if the relay had rejected the mail. Reports can be forged,
+    /// Records a bounce on the case, as if the relay had rejected the email. Reports can be forged,
     /// so the report must quote the unguessable part of our Message-ID.
     func reportFailure(on id: CaseID) async throws {
         guard let report = contact.report, report.outcome == .failed,
@@ -46,8 +46,8 @@ extension IntakeJob {
         _ = try await context.propose(.onCase(command, bounced), to: shard)
     }
 
-    /// Returns the sent mail that a delivery report refers to. Falls back to the case's latest
-    /// outgoing mail if the report names only the thread, because some relays drop the mail's
+    /// Returns the sent email that a delivery report refers to. Falls back to the case's latest
+    /// outgoing email if the report names only the thread, because some relays drop the email's
     /// Message-ID.
     private func mail(of report: MailReport, on id: CaseID) async throws -> OutboundMessageID? {
         let sent = answered(on: id)
@@ -59,14 +59,14 @@ extension IntakeJob {
             var mail = OutboundMessageID(messageID: latest.externalKey)
         else { return nil }
         // Use the first match: the report lists the failed recipient before the addresses from the
-        // mail's headers.
+        // email's headers.
         let addresses = ([latest.sentTo] + latest.allCopies).map { $0.lowercased() }
         let index = report.recipients.compactMap { addresses.firstIndex(of: $0) }.first
         mail.copy = UInt32(index ?? 0)
         return mail
     }
 
-    /// Returns the case that most recently sent mail to any of `recipients`.
+    /// Returns the case that most recently sent email to any of `recipients`.
     func caseWritten(to recipients: [String]) async throws -> CaseID? {
         let state = context.system.machine.state
         let addresses = recipients.filter { !state.isOwn(address: $0) }
@@ -83,11 +83,11 @@ extension IntakeJob {
             .flatMap { OutboundMessageID(messageID: $0.externalKey)?.caseID }
     }
 
-    /// Adds a delivery report that matches none of our sent mails to the list of rejected mails.
-    /// Such a report means that someone else has sent mail in our name.
+    /// Adds a delivery report that matches none of our sent emails to the list of rejected emails.
+    /// Such a report means that someone else has sent email in our name.
     func refuseReport() async throws -> SubmitResponse {
         try await refuse(
-            RejectedEmailRecord(from: contact.writtenFrom, reason: "about no mail of ours")
+            RejectedEmailRecord(from: contact.writtenFrom, reason: "about no email of ours")
         )
     }
 

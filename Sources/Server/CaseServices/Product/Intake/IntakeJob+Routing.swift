@@ -45,7 +45,7 @@ extension IntakeJob {
             + [contact.caseIDHint].compactMap(\.self) + contact.quotedCaseIDs
     }
 
-    /// Returns the mails that we sent on this case and that the incoming mail refers to. Only
+    /// Returns the emails that we sent on this case and that the incoming email refers to. Only
     /// Message-IDs with a valid signature count, because only real recipients know them.
     func answered(on id: CaseID) -> [OutboundMessageID] {
         let secret = self.secret
@@ -53,7 +53,7 @@ extension IntakeJob {
             .filter { $0.caseID == id && $0.isGenuine(secret: secret) }
     }
 
-    /// Whether an unproved mail refers to one that forwarded a message of the case.
+    /// Whether an unproved email refers to one that forwarded a message of the case.
     func namesForward(of record: CaseRecord) async throws -> Bool {
         let ours = contact.origin?.proof == .proved ? [] : answered(on: record.id)
         // A forward begins a thread of its own, so it lacks the case's thread, whose entry is 0.
@@ -112,7 +112,7 @@ extension IntakeJob {
     }
 
     /// Returns the case and its chain of follow-ups and merge targets. A reply belongs to the last
-    /// case in the chain. A delivery report stays with the case that sent the mail.
+    /// case in the chain. A delivery report stays with the case that sent the email.
     func withFollowUps(_ first: CaseRecord) async throws -> [CaseRecord] {
         var cases = [first]
         guard contact.automatic != .bounce else { return cases }
@@ -137,15 +137,15 @@ extension IntakeJob {
     }
 
     /// Returns the follow-up case of `record` that this sender's message belongs in, if any. A case
-    /// can have separate follow-ups for different senders. Automatic mail goes to the customer's
+    /// can have separate follow-ups for different senders. Automatic email goes to the customer's
     /// follow-up.
     private func followUp(of record: CaseRecord) async throws -> CaseRecord? {
         var names = senderNames
         var links = record.links.filter { $0.kind != .followUpOf }
         let senderRole = senderRole(on: record, saying: contact.text)
         if record.status != .closed, record.status != .archived {
-            // If a sender's earlier message was split off into a separate case, their new mail goes
-            // there too. The exception is a direct reply to a mail that we sent from this case.
+            // If a sender's earlier message was split off into a separate case, their new email goes
+            // there too. The exception is a direct reply to an email that we sent from this case.
             let answersHere =
                 contact.references.last.flatMap { OutboundMessageID(messageID: $0) }?.caseID
                 == record.id

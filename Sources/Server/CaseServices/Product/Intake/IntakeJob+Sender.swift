@@ -21,7 +21,7 @@ extension IntakeJob {
         let state = context.system.machine.state
         let id = senderUser(state)
         var actor = state.actor(id) ?? Actor(id: id, role: .requester)
-        // A staff member who contacts the help desk by mail, chat or phone is treated as a
+        // A staff member who contacts the help desk by email, chat or phone is treated as a
         // customer, without an agent's rights.
         if actor.role != .requester { actor = Actor(id: id, role: .requester) }
         actor.origin = origin

@@ -7,7 +7,7 @@ import Mail
 import Primitives
 import ShardRuntime
 
-/// Routes one incoming mail, chat or call (a "contact") to a new or existing case.
+/// Routes one incoming email, chat or call (a "contact") to a new or existing case.
 struct IntakeJob: Sendable {
     /// The number of an email's recipients that a case keeps.
     static let recipientsMax = 8
@@ -18,14 +18,14 @@ struct IntakeJob: Sendable {
     let queue: QueueRef
     let alsoFor: [QueueRef]
     let origin: String
-    /// The key that identifies this mail, chat or call, such as its Message-ID. If a different
+    /// The key that identifies this email, chat or call, such as its Message-ID. If a different
     /// message already uses that key, part of the content hash is appended to make it unique.
     var key: String
-    /// True if the mail is read a second time, after a restore.
+    /// True if the email is read a second time, after a restore.
     var isReread = false
-    /// True if the mail reaches its case by the ID that the case had before a restore.
+    /// True if the email reaches its case by the ID that the case had before a restore.
     var isByFormerID = false
-    /// True if an unproved mail names a forward's Message-ID, which only a third party has.
+    /// True if an unproved email names a forward's Message-ID, which only a third party has.
     var answersForward = false
     /// False if the caller chose the queue.
     var isRoutedByAddress = true
@@ -106,7 +106,7 @@ struct IntakeJob: Sendable {
         return try await join(try await withFollowUps(target), saying: contact.text)
     }
 
-    /// Checks that the case really contains this mail. After a restore from a backup, the mail may
+    /// Checks that the case really contains this email. After a restore from a backup, the email may
     /// be recorded as processed although its entry in the case was lost.
     private func holdsContact(_ id: CaseID) async throws -> Bool {
         guard context.system.machine.version.state.restoration != nil, contact.channel == .email,
@@ -171,7 +171,7 @@ struct IntakeJob: Sendable {
         // A file stored above is gone again. This happens if a case with an identical file was
         // erased in between, because identical files share one copy. Make the client submit the
         // message again.
-        if case .failure(.invalid("files", _)) = result {
+        if case .failure(.invalid("attachments", _)) = result {
             throw WireError(ReplicaFailure.outcomeUnknown)
         }
         return result

@@ -111,10 +111,10 @@ struct IntakeService: Sendable {
         var contact = contact
         let state = context.system.machine.state
         contact.relate(to: state)
-        // This mail is being read again after a restore from a backup. It was acknowledged before
+        // This email is being read again after a restore from a backup. It was acknowledged before
         // the restore, so do not acknowledge it twice.
         if isReread { contact.allowsAutomaticAnswer = false }
-        // The attachments were stripped from the raw mail but are stored as separate files. Remove
+        // The attachments were stripped from the raw email but are stored as separate files. Remove
         // the note that says they were left out.
         if !contact.files.isEmpty { contact.details.removeAll { $0.name == "left-out" } }
         // A case keeps only the first recipients, and ours must be among them.
@@ -215,11 +215,11 @@ struct IntakeService: Sendable {
         }
     }
 
-    /// The `gate` key that is locked while a large mail is parsed. The space makes it differ from
+    /// The `gate` key that is locked while a large email is parsed. The space makes it differ from
     /// all message IDs, which are locked in the same `gate`.
-    private static let largeOnes = "large mails"
-    /// The maximum number of large mails waiting to be parsed. They are parsed one at a time,
-    /// because parsing needs ten times a mail's size in memory.
+    private static let largeOnes = "large emails"
+    /// The maximum number of large emails waiting to be parsed. They are parsed one at a time,
+    /// because parsing needs ten times an email's size in memory.
     private static let largeOnesWaitingMax = 3
 
     /// Returns the parsed contact and the raw bytes to store with its case.
@@ -292,7 +292,7 @@ struct IntakeService: Sendable {
         }
     }
 
-    /// Returns the queue for an incoming mail, chat or call. `alsoFor` holds the queues of other
+    /// Returns the queue for an incoming email, chat or call. `alsoFor` holds the queues of other
     /// teams that it was also addressed to.
     private func queues(
         _ name: String,

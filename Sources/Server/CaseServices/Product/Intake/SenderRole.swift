@@ -3,14 +3,14 @@ import Mail
 
 /// The role of a contact's sender in an existing case.
 ///
-/// The From header can be forged and the case ID appears on every mail, so neither proves that the
-/// sender belongs to the case. A reply to one of our mails is proof, because our Message-IDs cannot
+/// The From header can be forged and the case ID appears on every email, so neither proves that the
+/// sender belongs to the case. A reply to one of our emails is proof, because our Message-IDs cannot
 /// be guessed.
 enum SenderRole: Equatable {
     /// The case's customer. The From header has their address, and our mail server does not report
     /// it as forged. An unverified customer must also answer our email, which verifies them.
     case customer
-    /// A third party who replies to one of our mails or is marked as a participant. Their message
+    /// A third party who replies to one of our emails or is marked as a participant. Their message
     /// changes the case's status as a customer's would.
     case correspondent
     /// The customer, writing from a second address that staff have confirmed on the case. The
@@ -30,7 +30,7 @@ enum SenderRole: Equatable {
     ///   - record: the case.
     ///   - names: the sender's user ID and aliases in the directory.
     ///   - answersOurs: true if the contact references the unguessable Message-ID of one of our
-    ///     mails on this case.
+    ///     emails on this case.
     ///   - provesAddress: true if the contact answers an email to the case's customer.
     ///   - isOurs: true if the contact comes from a queue's address.
     ///   - isContinued: true if the contact continues the call or chat that started the case.
@@ -81,11 +81,11 @@ extension IncomingContact {
     /// forged, or that header does not have exactly one address.
     var isForged: Bool { origin.map { $0.proof == .forged || $0.from.isEmpty } ?? false }
 
-    /// True if the sender sent the contact directly. False for forged mail and for mail relayed by
+    /// True if the sender sent the contact directly. False for forged email and for email relayed by
     /// a form or group.
     var isOwnWord: Bool { !isForged && writtenFrom == sender.address.value }
 
-    /// The address that actually sent the contact. For mail from a web form, this is the form's
+    /// The address that actually sent the contact. For email from a web form, this is the form's
     /// address, not the person's.
     var writtenFrom: String {
         guard let origin, !origin.from.isEmpty else { return sender.address.value }

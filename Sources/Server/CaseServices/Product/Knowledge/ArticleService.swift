@@ -9,9 +9,9 @@ import RPC
 import RPCServer
 import WordMatch
 
-/// Implements `casecluster.v1.Knowledge`. The system group decides who may change an article.
+/// Implements `casecluster.v1.Articles`. The system group decides who may change an article.
 struct ArticleService: Sendable {
-    static let name = "casecluster.v1.Knowledge"
+    static let name = "casecluster.v1.Articles"
     /// The number of a filter's words that count. Each costs a pass over all articles.
     private static let filterWordsMax = 8
     /// The number of a filter's bytes that count.
@@ -30,7 +30,7 @@ struct ArticleService: Sendable {
         }
         context.change(&router, ArticlesMethods.addQuestion) { request, _ throws(WireError) in
             SystemChange(
-                command: .addQuestion(request.question, article: try named(request.slug, "name")),
+                command: .addQuestion(request.question, article: try named(request.slug, "slug")),
                 answer: ArticleReceipt.init
             )
         }
@@ -62,9 +62,9 @@ struct ArticleService: Sendable {
         }
     }
 
-    private static func current(_ name: String, in state: SystemState) throws -> ArticleRecord {
-        guard let article = state.article(try named(name, "name")) else {
-            throw WireError(SystemRefusal.notFound(field: "name", id: name))
+    private static func current(_ slug: String, in state: SystemState) throws -> ArticleRecord {
+        guard let article = state.article(try named(slug, "slug")) else {
+            throw WireError(SystemRefusal.notFound(field: "slug", id: slug))
         }
         return article
     }

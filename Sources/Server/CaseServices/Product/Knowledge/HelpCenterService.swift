@@ -7,9 +7,9 @@ import RPC
 import RPCServer
 import ShardRuntime
 
-/// Implements `casecluster.v1.Help`. Anybody may call it, so it reads only this node's memory.
+/// Implements `casecluster.v1.HelpCenter`. Anybody may call it, so it reads only this node's memory.
 struct HelpCenterService: Sendable {
-    static let name = "casecluster.v1.Help"
+    static let name = "casecluster.v1.HelpCenter"
     private static let requestBytesMax = 16 << 10
     private static let resultsMax = 20
     /// An excerpt is made from this much of a text, so that a search parses little.

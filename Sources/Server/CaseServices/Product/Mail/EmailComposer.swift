@@ -62,14 +62,14 @@ struct EmailComposer {
             isAutomatic: message.isAutomatic
         )
         if message.forwarded != nil {
-            // A mail forwarded to a third party starts a new thread, separate from the customer's.
+            // An email forwarded to a third party starts a new thread, separate from the customer's.
             email.thread = email.messageID
             email.subject = t("Fwd: \(topic)")
             email.references = []
         }
         if !message.isAnswer {
             // The sender's address may be forged, so the acknowledgement could reach an unrelated
-            // person. It therefore repeats nothing from the incoming mail, not even the Message-ID.
+            // person. It therefore repeats nothing from the incoming email, not even the Message-ID.
             // Another CaseCluster's ID is the exception: without it, that cluster opens a new case.
             email.recipient.name = ""
             email.subject = AutomaticText.acknowledgementSubject(t)

@@ -12,11 +12,11 @@ import ReplicaStore
 import ShardRuntime
 import Synchronization
 
-/// Sends the mail of the shards that this node leads to the SMTP relay.
+/// Sends the email of the shards that this node leads to the SMTP relay.
 final class EmailSender: ShardListener, MailTransport {
-    private enum Outcome: String, CaseIterable { case taken, refused, postponed }
+    private enum Outcome: String, CaseIterable { case accepted, rejected, postponed }
 
-    /// The maximum time between proposing a delivery attempt to the Raft log and passing the mail
+    /// The maximum time between proposing a delivery attempt to the Raft log and passing the email
     /// to the SMTP relay.
     static let timeout = TimeAmount.seconds(8)
     /// The time after which a delivery attempt expires. It is the SMTP relay's timeout plus a
@@ -27,12 +27,12 @@ final class EmailSender: ShardListener, MailTransport {
     private let sentCopies: SentCopies
     private let accounts: MailAccounts
     private let samples: SampleCustomers
-    /// The total size of the attachments being sent, in bytes. Sending a mail needs about four
+    /// The total size of the attachments being sent, in bytes. Sending an email needs about four
     /// times the size of its attachments in memory.
     private let fileBytesInFlight = Atomic<UInt64>(0)
     private let mails = LabeledCounter<Outcome>(
         "casecluster_emails_total",
-        "Mails to customers that this node gave to the relay: taken, refused for good, or postponed.",
+        "Emails to customers that this node gave to the relay: accepted, rejected for good, or postponed.",
         by: "outcome"
     )
     private let relayFailures = Counter(
@@ -61,8 +61,8 @@ final class EmailSender: ShardListener, MailTransport {
 
     var isWatching: Bool { false }
 
-    /// The time between two mails from this node. Each active node gets an equal share of the
-    /// cluster's configured mail rate.
+    /// The time between two emails from this node. Each active node gets an equal share of the
+    /// cluster's configured email rate.
     var interval: TimeAmount {
         let state = context.system.machine.state
         guard state.settings.emailRate > 0 else { return .zero }
@@ -88,7 +88,7 @@ final class EmailSender: ShardListener, MailTransport {
         scheduler.start()
     }
 
-    /// Stops starting new attempts, and waits for the mails in flight.
+    /// Stops starting new attempts, and waits for the emails in flight.
     func stop() async {
         let scheduler = self.scheduler.withLock { scheduler in
             defer { scheduler = nil }
@@ -117,7 +117,7 @@ final class EmailSender: ShardListener, MailTransport {
         limit: Int,
         _ reply: @escaping @Sendable ([OutboxRow]) -> Void
     ) {
-        // Read linearizably, or a mail that was just sent could still appear to be due.
+        // Read linearizably, or an email that was just sent could still appear to be due.
         shard.read { [readers = context.readers] failure in
             guard failure == nil else { return reply([]) }
             readers.submit { state in
@@ -164,11 +164,11 @@ final class EmailSender: ShardListener, MailTransport {
                     by: begunAt + Self.timeout
                 )
             } catch let error as WireError where error.code == WireError.Code.notFound {
-                outcome = .refused("one of its files was not kept")
+                outcome = .refused("one of its attachments was not kept")
             } catch let error as WireError where error.isFileDamaged {
                 // A node that is down may have a good copy.
                 let pause = Self.pause(after: attempt)
-                outcome = .postponed("one of its files is damaged", pause: pause)
+                outcome = .postponed("one of its attachments is damaged", pause: pause)
             } catch {
                 let pause = Self.pause(after: attempt)
                 outcome = .postponed("its text can't be read now", pause: pause)
@@ -210,7 +210,7 @@ final class EmailSender: ShardListener, MailTransport {
             )
         }
         let desk = state.settings.publicURL
-        // Only the customer's mail includes the access link. Cc recipients get no access.
+        // Only the customer's email includes the access link. Cc recipients get no access.
         let access = SealedToken.caseLink(to: outbound.record, from: outbound.mail.sentAt)
         let link =
             desk.isEmpty || outbound.copy > 0 || !outbound.isForCustomer
@@ -233,7 +233,7 @@ final class EmailSender: ShardListener, MailTransport {
         let others = fileBytesInFlight.add(bytes, ordering: .relaxed).oldValue
         defer { fileBytesInFlight.subtract(bytes, ordering: .relaxed) }
         guard bytes == 0 || others == 0 || others + bytes <= CaseLimits.fileBytesMax else {
-            return (.postponed("other large mails are being sent", pause: .seconds(2)), false)
+            return (.postponed("other large emails are being sent", pause: .seconds(2)), false)
         }
         for part in parts {
             mail.files += try await context.contents(
@@ -248,8 +248,8 @@ final class EmailSender: ShardListener, MailTransport {
         do {
             outcome = try await accounts.sending(from: mailbox) { [mail] relay in
                 try await senders.runIfActive {
-                    // Give up if the mail has waited too long for a sender thread. This delivery
-                    // attempt could otherwise time out while the mail is still being sent.
+                    // Give up if the email has waited too long for a sender thread. This delivery
+                    // attempt could otherwise time out while the email is still being sent.
                     guard NIODeadline.now() < deadline else {
                         return .unavailable("this node was too busy")
                     }
@@ -273,10 +273,10 @@ final class EmailSender: ShardListener, MailTransport {
         context.nodeProblems.noteSending(outcome, to: outbound.recipient, through: mailbox)
         switch outcome {
         case .taken:
-            mails.add(.taken)
+            mails.add(.accepted)
             return (.arrived, false)
         case .refused(let words):
-            mails.add(.refused)
+            mails.add(.rejected)
             return (.refused(words), false)
         case .postponed(let words):
             mails.add(.postponed)
@@ -284,14 +284,14 @@ final class EmailSender: ShardListener, MailTransport {
         case .unavailable(let reason), .denied(let reason):
             mails.add(.postponed)
             relayFailures.add()
-            log.notice("mail relay unavailable; retrying")
-            // If the mailbox that failed is not the only way to send mail, postpone just this mail
+            log.notice("email relay unavailable; retrying")
+            // If the mailbox that failed is not the only way to send email, postpone just this email
             // instead of pausing all sending.
             if let mailbox {
                 accounts.forget(mailbox.email)
                 if state.mailboxes.count > 1 || !state.settings.emailRelay.isEmpty {
                     // After a refused sign-in, attempts do not reach the server. They stay frequent,
-                    // so that the mail leaves soon after the password is corrected.
+                    // so that the email leaves soon after the password is corrected.
                     let backoff = TimeSpan.seconds(min(8 << min(attempt, 7), 600))
                     let pause = outcome == .denied(reason) ? Self.pause(after: attempt) : backoff
                     return (.postponed(reason, pause: pause), false)
@@ -301,7 +301,7 @@ final class EmailSender: ShardListener, MailTransport {
         }
     }
 
-    /// Passes a mail to an SMTP server or a directory. Blocks the calling thread.
+    /// Passes an email to an SMTP server or a directory. Blocks the calling thread.
     private static func send(
         _ mail: OutgoingMail,
         _ outbound: OutboundMessage,
@@ -344,13 +344,13 @@ final class EmailSender: ShardListener, MailTransport {
         await accounts.report(words, as: \.sendingProblem, of: mailbox.email, log)
     }
 
-    /// Returns the outcome for a mail when the relay is unavailable: retry in five seconds. The
+    /// Returns the outcome for an email when the relay is unavailable: retry in five seconds. The
     /// short delay causes no flood, because `OutboxScheduler` limits attempts during an outage.
     private static func closed(_ reason: String) -> (DeliveryResult.Outcome, isClosed: Bool) {
         (.postponed(reason, pause: .seconds(5)), true)
     }
 
-    /// The delay before retrying a mail that the relay deferred: 8 seconds for the first 15
+    /// The delay before retrying an email that the relay deferred: 8 seconds for the first 15
     /// minutes, then 10 minutes. A temporary error can last seconds or hours.
     static func pause(after attempt: UInt32) -> TimeSpan { .seconds(attempt <= 110 ? 8 : 600) }
 }

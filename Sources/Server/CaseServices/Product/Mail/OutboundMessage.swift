@@ -26,7 +26,7 @@ extension ReadOutboundMessage: ShardQuery {
     /// Real mail threads are shorter than this.
     static let entriesMax: UInt64 = 400
 
-    /// The maximum number of IDs in References. The thread's first mail and the latest mails are
+    /// The maximum number of IDs in References. The thread's first email and the latest emails are
     /// kept.
     private static let referencesMax = 20
 
@@ -131,7 +131,7 @@ extension ReadOutboundMessage: ShardQuery {
         return new.title
     }
 
-    /// Returns the recipients of the customer's last mail before this entry.
+    /// Returns the recipients of the customer's last email before this entry.
     private func writtenTo(_ shard: ShardReader) throws -> [String] {
         let start = entry - min(entry, Self.entriesMax)
         let before = try shard.entries(
@@ -147,10 +147,10 @@ extension ReadOutboundMessage: ShardQuery {
         return mail?.event.interaction?.info.filter { $0.name == "to" }.map(\.value) ?? []
     }
 
-    /// Returns the Message-IDs in a range of earlier history entries. Skips mails that have only a
+    /// Returns the Message-IDs in a range of earlier history entries. Skips emails that have only a
     /// digest instead of a Message-ID.
     ///
-    /// Also skips incoming mails whose Message-ID imitates our format and has no signature. Our
+    /// Also skips incoming emails whose Message-ID imitates our format and has no signature. Our
     /// reply signs such IDs, so the forger would receive a valid signature.
     private func mails(
         of record: CaseRecord,

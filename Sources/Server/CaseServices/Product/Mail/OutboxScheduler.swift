@@ -5,18 +5,18 @@ import Primitives
 import ShardRuntime
 import Synchronization
 
-/// The transport for outgoing mail. The server sends to an SMTP relay, while the simulator only
-/// records the mail.
+/// The transport for outgoing email. The server sends to an SMTP relay, while the simulator only
+/// records the email.
 package protocol MailTransport<Machine>: Sendable {
     associatedtype Machine: RoutedMachine
 
-    /// The minimum time between two mails, or zero if no rate limit is set.
+    /// The minimum time between two emails, or zero if no rate limit is set.
     var interval: TimeAmount { get }
 
-    /// Whether the shard's local replica has a mail due at or before `now`. Must not block.
+    /// Whether the shard's local replica has an email due at or before `now`. Must not block.
     func isAnyDue(_ shard: GroupRoute<Machine>, at now: Timestamp) -> Bool
 
-    /// Reads the shard's due mails, oldest first. Replies with an empty list if the read fails.
+    /// Reads the shard's due emails, oldest first. Replies with an empty list if the read fails.
     func due(
         _ shard: GroupRoute<Machine>,
         at now: Timestamp,
@@ -24,10 +24,10 @@ package protocol MailTransport<Machine>: Sendable {
         _ reply: @escaping @Sendable ([OutboxRow]) -> Void
     )
 
-    /// Sends one mail and calls `reply` with the result, or with nil if the mail was erased.
-    /// `isClosed` is true if no mail can be sent at all, because the transport is down.
+    /// Sends one email and calls `reply` with the result, or with nil if the email was erased.
+    /// `isClosed` is true if no email can be sent at all, because the transport is down.
     ///
-    /// A delivery attempt expires after a while, and another node may then send the mail. Measure
+    /// A delivery attempt expires after a while, and another node may then send the email. Measure
     /// this attempt's age from `begunAt`, the time just before it was proposed to the shard's Raft
     /// log.
     func send(
@@ -39,34 +39,34 @@ package protocol MailTransport<Machine>: Sendable {
     )
 }
 
-/// Schedules outgoing mail for the shards that this node leads, a few mails at a time.
+/// Schedules outgoing email for the shards that this node leads, a few emails at a time.
 ///
-/// The shards store the pending mails (`Delivery`); this object tracks only those in flight. Each
-/// attempt is committed before the mail is sent, which stops a deposed leader from sending. The
+/// The shards store the pending emails (`Delivery`); this object tracks only those in flight. Each
+/// attempt is committed before the email is sent, which stops a deposed leader from sending. The
 /// outcome is committed afterwards. If the node crashes in between, the attempt expires and the
-/// mail is resent with the same Message-ID.
+/// email is resent with the same Message-ID.
 ///
-/// After `failuresMax` consecutive failures, the transport is considered down. One mail is then
+/// After `failuresMax` consecutive failures, the transport is considered down. One email is then
 /// tried every `probeTime` while the others wait. The first success resumes normal sending.
 package final class OutboxScheduler<Transport: MailTransport>: Sendable
 where Transport.Machine.Command == ShardCommand, Transport.Machine.Answer == ShardResult {
     package typealias Shard = GroupRoute<Transport.Machine>
 
-    /// The maximum number of mails in flight.
+    /// The maximum number of emails in flight.
     package static var mailsMax: Int { 4 }
-    /// The interval between polls for mail that is due to be sent. A newly queued mail does not
+    /// The interval between polls for email that is due to be sent. A newly queued email does not
     /// wait for the next poll.
     private static var pollMilliseconds: Int64 { 1_000 }
-    /// The maximum number of attempts to record a mail's delivery result in its shard. Together
-    /// they outlast several leader elections. If all fail, the mail is sent again.
+    /// The maximum number of attempts to record an email's delivery result in its shard. Together
+    /// they outlast several leader elections. If all fail, the email is sent again.
     private static var reportsMax: Int { 20 }
-    /// The delay between attempts to record a mail's delivery result in its shard.
+    /// The delay between attempts to record an email's delivery result in its shard.
     private static var reportMilliseconds: Int64 { 1_000 }
     /// The number of consecutive transport failures after which the transport is considered down.
-    /// It equals the maximum number of mails in flight.
+    /// It equals the maximum number of emails in flight.
     ///
-    /// A mail that the relay defers does not count as a failure. Otherwise a few bad addresses
-    /// would block all mail.
+    /// An email that the relay defers does not count as a failure. Otherwise a few bad addresses
+    /// would block all email.
     private static var failuresMax: Int { mailsMax }
     /// The interval between attempts while the transport is down.
     package static var probeTime: TimeAmount { .seconds(5) }
@@ -86,7 +86,7 @@ where Transport.Machine.Command == ShardCommand, Transport.Machine.Answer == Sha
 
     private struct State {
         var inFlight: Set<Mail> = []
-        /// Mails whose attempt failed to start. They are skipped until the next periodic poll.
+        /// Emails whose attempt failed to start. They are skipped until the next periodic poll.
         var held: Set<Mail> = []
         /// The shard whose turn is next.
         var next = 0
@@ -113,7 +113,7 @@ where Transport.Machine.Command == ShardCommand, Transport.Machine.Answer == Sha
     ///   - shards: all shards, indexed by shard number.
     ///   - clock: the node's clock.
     ///   - eventLoop: runs the polling timer.
-    ///   - transport: the transport that sends the mail.
+    ///   - transport: the transport that sends the email.
     ///   - tryTime: the maximum duration of an attempt, including the work before and after
     ///     sending.
     package init(
@@ -130,7 +130,7 @@ where Transport.Machine.Command == ShardCommand, Transport.Machine.Answer == Sha
         self.tryTime = tryTime
     }
 
-    /// Starts polling for due mail.
+    /// Starts polling for due email.
     package func start() {
         eventLoop.execute { [self] in
             _ = eventLoop.scheduleRepeatedTask(
@@ -144,7 +144,7 @@ where Transport.Machine.Command == ShardCommand, Transport.Machine.Answer == Sha
         }
     }
 
-    /// Stops starting new attempts, and waits for the mails in flight.
+    /// Stops starting new attempts, and waits for the emails in flight.
     package func stop() async {
         await withCheckedContinuation { waiter in
             let isIdle = state.withLock { state in
@@ -159,7 +159,7 @@ where Transport.Machine.Command == ShardCommand, Transport.Machine.Answer == Sha
 
     // MARK: Looking
 
-    /// Triggers a poll for due mail. Safe to call from any thread.
+    /// Triggers a poll for due email. Safe to call from any thread.
     package func wake() {
         let begins = state.withLock { state in
             defer { (state.pollsAgain, state.isPolling) = (state.isPolling, true) }
@@ -170,7 +170,7 @@ where Transport.Machine.Command == ShardCommand, Transport.Machine.Answer == Sha
 
     private func poll() { poll(from: state.withLock { $0.next }, at: 0, hasBegun: false) }
 
-    /// Takes one mail from each shard in turn, so that a shard with a large backlog does not starve
+    /// Takes one email from each shard in turn, so that a shard with a large backlog does not starve
     /// the others.
     private func poll(from first: Int, at step: Int, hasBegun: Bool) {
         let now = clock.now()
@@ -179,7 +179,7 @@ where Transport.Machine.Command == ShardCommand, Transport.Machine.Answer == Sha
             let shard = shards[index]
             guard shard.isLeader, transport.isAnyDue(shard, at: now) else { continue }
             guard state.withLock({ mayBegin($0) }) else { return rest() }
-            // Read `mailsMax + 1` due mails, because up to `mailsMax` of them may already be in
+            // Read `mailsMax + 1` due emails, because up to `mailsMax` of them may already be in
             // flight and must be skipped.
             return transport.due(shard, at: now, limit: Self.mailsMax + 1) { [self] due in
                 let delivery = state.withLock { state in
@@ -209,7 +209,7 @@ where Transport.Machine.Command == ShardCommand, Transport.Machine.Answer == Sha
     }
 
     /// Records whether a delivery attempt failed because the transport is down. Repeated failures
-    /// slow sending to one mail per `probeTime`, until an attempt succeeds.
+    /// slow sending to one email per `probeTime`, until an attempt succeeds.
     private func note(isClosed: Bool) {
         state.withLock { state in
             if isClosed {
@@ -244,8 +244,8 @@ where Transport.Machine.Command == ShardCommand, Transport.Machine.Answer == Sha
         )
         let begunAt = eventLoop.now
         shard.propose(begin.command) { [self] outcome in
-            // Send the mail only if the shard granted this attempt. Otherwise another node may be
-            // sending the mail, or may have sent it. If the shard granted the attempt but its
+            // Send the email only if the shard granted this attempt. Otherwise another node may be
+            // sending the email, or may have sent it. If the shard granted the attempt but its
             // response was lost, the attempt expires and the shard's leader tries again.
             guard case .success(let result) = outcome,
                 begin.outcome(of: result) == .success(.granted)

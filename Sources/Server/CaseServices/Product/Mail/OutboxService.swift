@@ -7,10 +7,10 @@ import RPC
 import RPCServer
 import ShardRuntime
 
-/// Implements `casecluster.v1.Cases/ListOutbox` and `RetryMails`, which list and retry undelivered mail
+/// Implements `casecluster.v1.Cases/ListOutbox` and `RetryOutbox`, which list and retry undelivered email
 /// to customers.
 struct OutboxService: Sendable {
-    /// The maximum number of mails that one command retries.
+    /// The maximum number of emails that one command retries.
     static let retriesMax = UInt32(StoreLimits.sweepPageMax)
 
     let cases: CasesService
@@ -62,8 +62,8 @@ struct OutboxService: Sendable {
         }
     }
 
-    /// Retries waiting mails in batches, one shard after another. Running in parallel would not
-    /// help, because the mail relay is the bottleneck.
+    /// Retries waiting emails in batches, one shard after another. Running in parallel would not
+    /// help, because the email relay is the bottleneck.
     private func retry(
         _ id: CaseID?,
         in shards: ArraySlice<GroupRoute<ShardMachine>>,

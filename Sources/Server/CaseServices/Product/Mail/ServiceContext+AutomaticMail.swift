@@ -33,7 +33,7 @@ extension ServiceContext {
     }
 
     /// Counts an acknowledgement to the `mailto:` address `uri`, and returns whether it is within the
-    /// hourly limits for one mailbox and for the whole centre. They end a loop with an autoresponder
+    /// hourly limits for one mailbox and for the whole company. They end a loop with an autoresponder
     /// that does not declare itself, and a flood in strangers' names. The incoming email's `key`
     /// makes it count once, however often the email is submitted.
     func allowsAcknowledgement(to uri: String, key: String) async throws -> Bool {

@@ -27,13 +27,13 @@ final class EmailImporter: Sendable {
     /// The beginning of a sent reply that is read after a restore. It holds the header.
     private static let sentHeadBytesMax = 16 << 10
 
-    enum ProblemKind: String, CaseIterable { case unreadable, refused }
+    enum ProblemKind: String, CaseIterable { case unreadable, rejected }
 
     let accounts: MailAccounts
     private let intake: IntakeService
     let problems = LabeledCounter<ProblemKind>(
         "casecluster_mailbox_problems_total",
-        "Failed reads of a mailbox (unreadable), and mails that became no case (refused).",
+        "Failed reads of a mailbox (unreadable), and emails that became no case (rejected).",
         by: "kind"
     )
     private let log: RateLimitedLogger
@@ -241,7 +241,7 @@ final class EmailImporter: Sendable {
     }
 
     private func refused(by mailbox: MailboxRecord) -> IMAPFolder {
-        problems.add(.refused)
+        problems.add(.rejected)
         log.notice(
             "email rejected: see the folder Rejected",
             metadata: ["mailbox": "\(mailbox.email)"]

@@ -28,7 +28,7 @@ final class MailboxReaders: MailboxProgress {
         var running: Set<String> = []
         /// For each mailbox, the start of the last read that left no email unread.
         var readAt: [String: Timestamp] = [:]
-        /// The mailboxes to read without waiting for new mail.
+        /// The mailboxes to read without waiting for new email.
         var wanted: Set<String> = []
     }
 

@@ -32,7 +32,7 @@ struct MailboxService: Sendable {
         serve(&router, MailboxesMethods.test) { request, _ in
             guard !state.isClosed else {
                 throw MailServerError(
-                    "a restored cluster sends no mail before casectl cluster open"
+                    "a restored cluster sends no email before casectl cluster open"
                 )
             }
             return try tests.progress(of: request)
@@ -261,7 +261,7 @@ struct MailboxService: Sendable {
         let choice = try InboxSelection.Choice(field: request.imports)
         guard choice != .undecided else { throw WireError.invalid("imports", "is required") }
         guard let mailbox = state.mailbox(request.email.lowercased()) else {
-            throw WireError.invalid("address", "is not a connected mailbox")
+            throw WireError.invalid("email", "is not a connected mailbox")
         }
         try await accounts.update(mailbox.email) { $0.choose(choice) }
         return .with { $0.directoryVersion = state.directoryVersion }
@@ -269,7 +269,7 @@ struct MailboxService: Sendable {
 
     private func mailbox(_ given: Mailbox) throws -> MailboxRecord {
         guard let address = ContactURI.mail(given.email).flatMap({ ContactURI.address(in: $0) })
-        else { throw WireError.invalid("address", "is not a mail address") }
+        else { throw WireError.invalid("email", "is not an email address") }
         let provider =
             given.provider.isEmpty ? nil : try accounts.provider(given.provider).definition
         let known = state.mailbox(address)

@@ -6,10 +6,10 @@ import Primitives
 import Synchronization
 import Translations
 
-/// Tests a mailbox by sending a mail to its own address and checking that the mail becomes a case.
+/// Tests a mailbox by sending an email to its own address and checking that the email becomes a case.
 /// The progress is kept in this node's memory.
 final class MailboxTester: Sendable {
-    /// The timeout for each of two steps: the test mail arriving, and the mail becoming a case.
+    /// The timeout for each of two steps: the test email arriving, and the email becoming a case.
     private static let timeout = Duration.seconds(45)
     private static let pollInterval = Duration.milliseconds(300)
 
@@ -24,10 +24,10 @@ final class MailboxTester: Sendable {
     func progress(of request: TestMailboxRequest) throws(WireError) -> TestMailboxResponse {
         let state = accounts.context.system.machine.state
         guard let mailbox = state.mailbox(request.email.lowercased()) else {
-            throw .invalid("address", "is not a connected mailbox")
+            throw .invalid("email", "is not a connected mailbox")
         }
         guard ContactURI.mail(request.replyTo) != nil, !state.isOwn(address: request.replyTo) else {
-            throw .invalid("reply_to", "must be your own mail address, not the centre's")
+            throw .invalid("reply_to", "must be your own email address, not the help desk's")
         }
         return tests.withLock { tests in
             if let known = tests[mailbox.email], known.key == request.key || !known.progress.done {
@@ -61,7 +61,7 @@ final class MailboxTester: Sendable {
         let connection = try await accounts.connect(to: mailbox)
         try await blocking { try connection.create(.cases) }
         done("signed-in")
-        // First send the test mail to `name+tag@domain`. If it arrives, the mailbox works and also
+        // First send the test email to `name+tag@domain`. If it arrives, the mailbox works and also
         // accepts such tagged addresses.
         for isTagged in [true, false] {
             let mark = Hex.encode(ServiceContext.randomBytes(4))
@@ -82,14 +82,14 @@ final class MailboxTester: Sendable {
             done(isTagged ? "tags" : "no-tags")
             guard try await appears(mark, in: [.cases], connection) else {
                 throw MailServerError(
-                    "the mail is no case yet: older mail may be ahead of it in the inbox"
+                    "the email is no case yet: older email may be ahead of it in the inbox"
                 )
             }
             try requireAgents(for: mailbox)
             return done("case")
         }
         throw MailServerError(
-            "the mail was sent, but did not reach the inbox: check the spam folder and the mailbox's filters"
+            "the email was sent, but did not reach the inbox: check the spam folder and the mailbox's filters"
         )
     }
 
@@ -126,15 +126,15 @@ final class MailboxTester: Sendable {
         )
         mail.replyTo = replyTo
         return try await accounts.sending(from: mailbox) { [mail] relay in
-            // Send the mail both from and to the tested address. Real replies are sent from a
-            // `+tag` address, which some servers refuse even though they accept mail to it.
+            // Send the email both from and to the tested address. Real replies are sent from a
+            // `+tag` address, which some servers refuse even though they accept email to it.
             try await blocking {
                 relay.send(mail, from: recipient, to: recipient)
             }
         }
     }
 
-    /// Waits for the test mail to appear in one of `folders`. Ignores bounces, which may contain
+    /// Waits for the test email to appear in one of `folders`. Ignores bounces, which may contain
     /// the same subject.
     private func appears(
         _ mark: String,
@@ -155,7 +155,7 @@ final class MailboxTester: Sendable {
                 }
             }
             if isThere { return true }
-            // Poll instead of using IMAP IDLE. IDLE watches only one folder, and the mail may
+            // Poll instead of using IMAP IDLE. IDLE watches only one folder, and the email may
             // arrive in either of two.
             try await Task.sleep(for: Self.pollInterval)
         }

@@ -49,7 +49,7 @@ struct SampleArticles: Sendable {
             text: lines.dropFirst(front.count + 1).joined(separator: "\n"),
             language: values(after: "language: ").joined(),
             isPublic: front.contains("public: true"),
-            aiApproved: front.contains("automatic: true"),
+            aiApproved: front.contains("ai_approved: true"),
             questions: values(after: "  - ")
         )
     }

@@ -33,7 +33,7 @@ struct SearchPlan {
 
     /// The words that people know from Zendesk and from `casectl case list`.
     private static let otherFilters: [String: Filter] = [
-        "requester": .from, "group": .queue, "tags": .tag, "via": .channel, "assignee": .assignee,
+        "requester": .from, "group": .queue, "tags": .tag, "via": .channel,
     ]
     private static let otherStatuses: [String: CaseStatus] = [
         "solved": .resolved, "hold": .parked, "on-hold": .parked,

@@ -5,7 +5,7 @@ import CaseRuntime
 import Primitives
 import ShardRuntime
 
-/// Copies each queue's team and service levels to the shards that this node leads. Shards need
+/// Copies each queue's team and SLA targets to the shards that this node leads. Shards need
 /// their own copy, because applying a command must not read node-local state.
 struct QueueRuleSync: Sendable {
     /// The interval between checks for shards whose copy of the queue settings is outdated.
@@ -41,7 +41,7 @@ struct QueueRuleSync: Sendable {
         }
     }
 
-    /// Sends each queue's team and service levels to a shard. If a queue has a new team, its cases
+    /// Sends each queue's team and SLA targets to a shard. If a queue has a new team, its cases
     /// must be updated too, so the command is repeated until none are left.
     private static func notify(
         _ shard: GroupRoute<ShardMachine>,
@@ -56,7 +56,7 @@ struct QueueRuleSync: Sendable {
     }
 
     /// Updates all shards immediately, including those led by other nodes, so that the next case
-    /// gets the current service levels.
+    /// gets the current SLA targets.
     static func notifyAll(_ context: ServiceContext) async {
         guard await context.system.isCurrent() else { return }
         let state = context.system.machine.state
@@ -65,7 +65,7 @@ struct QueueRuleSync: Sendable {
             for shard in context.shards {
                 group.addTask {
                     do { try await notify(shard, version, service, context) } catch {
-                        // Ignore the error. The shard's leader also polls for new service levels
+                        // Ignore the error. The shard's leader also polls for new SLA targets
                         // every second.
                     }
                 }

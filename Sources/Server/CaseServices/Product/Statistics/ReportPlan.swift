@@ -137,7 +137,7 @@ struct ReportPlan: Sendable {
     private static func parts(of request: ReportRequest) throws(WireError) -> [StatisticsQuery.Part]
     {
         guard request.groupBy == nil || request.seriesBy.isEmpty else {
-            throw .invalid("series_by", "can't be combined with by")
+            throw .invalid("series_by", "can't be combined with group_by")
         }
         let asked = request.groupBy.map { [$0] } ?? request.seriesBy
         guard request.tag.isEmpty || !asked.contains(.tag) else {

@@ -22,10 +22,10 @@ struct FirstMessage {
         widget = try state.requiredWidget(request.widget)
         guard Self.keyBytes.contains(request.idempotencyKey.utf8.count),
             request.idempotencyKey.utf8.allSatisfy({ (0x21...0x7E).contains($0) })
-        else { throw .invalid("key", "takes 32 to 128 random ASCII characters") }
+        else { throw .invalid("idempotency_key", "takes 32 to 128 random ASCII characters") }
         text = try state.visitorsText(request.text, "text", isForm: request.form)
         if request.identity.isEmpty, request.form || !request.email.isEmpty {
-            try state.checkReplyAddress(request.email, "address")
+            try state.checkReplyAddress(request.email, "email")
         }
         // A form's key is no secret. It must not begin or find a chat, and another message with
         // that key must not take this one's place.
@@ -160,7 +160,7 @@ extension SystemState {
     }
 
     /// Returns a visitor's text without control characters. Throws if it is too long. A form's
-    /// message may be as long as any comment.
+    /// message may be as long as any reply.
     func visitorsText(
         _ text: String,
         _ field: String,
@@ -182,7 +182,9 @@ extension SystemState {
     /// back as a case.
     func checkReplyAddress(_ address: String, _ field: String) throws(WireError) {
         _ = try AccessService.contact(address, field)
-        guard !isOwn(address: address) else { throw .invalid(field, "is an address of the centre") }
+        guard !isOwn(address: address) else {
+            throw .invalid(field, "is an address of the help desk")
+        }
     }
 
     /// The message does not repeat the name, which is anybody's text.

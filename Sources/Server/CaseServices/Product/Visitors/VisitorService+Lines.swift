@@ -203,7 +203,7 @@ extension ServiceContext {
             command.action = .reply(CaseMessage(text: text, interaction: carrier))
             command.titleFromLine = ChatTitle.of(text) ?? ""
         case .acceptSolution(let words):
-            command.action = .acceptSolution(words: try state.visitorsText(words, "words"))
+            command.action = .acceptSolution(words: try state.visitorsText(words, "text"))
         case .rejectSolution(let reason):
             command.action = .rejectSolution(reason: try state.visitorsText(reason, "reason"))
         case .rate(var survey):
@@ -214,7 +214,7 @@ extension ServiceContext {
                 throw .invalid("update", "is too long")
             }
             if let address = update.requesterEmail {
-                try state.checkReplyAddress(address, FieldName.requesterEmail)
+                try state.checkReplyAddress(address, "update.requester_email")
             }
             update.requesterName = update.requesterName.map {
                 TextHygiene.line($0, bytesMax: CaseLimits.nameBytesMax)

@@ -184,7 +184,7 @@ final class WatchService: ShardListener {
             request.order == nil, request.query.isEmpty,
             request.pageSize == 0, request.pageToken.isEmpty
         else {
-            let reason = "takes no order, page, tag, channel, words or time"
+            let reason = "takes no order, page, tag, channel, query or time"
             throw WireError.invalid("list", reason)
         }
         return query

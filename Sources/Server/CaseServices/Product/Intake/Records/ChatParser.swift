@@ -61,7 +61,7 @@ enum ChatParser {
         )
     }
 
-    /// Identifies the visitor by mail address, phone number, visitor ID or chat ID, in that order
+    /// Identifies the visitor by email address, phone number, visitor ID or chat ID, in that order
     /// of preference.
     private static func sender(
         _ visitor: ChatRecord.Visitor,

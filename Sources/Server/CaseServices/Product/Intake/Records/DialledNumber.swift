@@ -16,7 +16,7 @@ extension PhoneNumber {
     ///
     /// - Parameters:
     ///   - text: at most 96 bytes.
-    ///   - countryCode: the centre's calling code, such as `46`. Nil or empty if unknown.
+    ///   - countryCode: the company's calling code, such as `46`. Nil or empty if unknown.
     /// - Returns: nil for an extension, a name or any other text.
     static func normalized(_ text: String, countryCode: String?) -> String? {
         guard let (digits, hasPlus) = digits(of: text), digits.utf8.count >= 7 else { return nil }

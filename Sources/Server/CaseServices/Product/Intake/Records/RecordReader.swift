@@ -122,7 +122,7 @@ enum RecordReader {
     static func email(ifPresent text: String?, path: String) throws(IntakeError) -> String? {
         guard let text, !TextHygiene.isBlank(text) else { return nil }
         guard let address = MailAddresses.normalised(text, needsDomain: true) else {
-            throw .invalidField(path: path, reason: "must be a mail address")
+            throw .invalidField(path: path, reason: "must be an email address")
         }
         return address
     }
