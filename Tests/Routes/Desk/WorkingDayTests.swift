@@ -46,7 +46,7 @@ import Testing
             )
             eva.see("New", in: "#moves .facts")
             eva.see("Transferred to elsewhere by Eva Lind An invoice", in: "#log")
-            try await eva.press("Take back", in: "#strip")
+            try await eva.press("Undo transfer", in: "#strip")
             eva.see("Open", in: "#moves .facts")
             check(try await office.shown(id)["assignee"], is: "eva")
 

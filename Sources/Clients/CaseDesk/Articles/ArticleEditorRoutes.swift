@@ -205,7 +205,7 @@ extension Form {
         switch error.field {
         case "article.ai_approved": reject("text", t("This field is required."))
         case "articles": reject("", t("There is no room for more articles. Delete one first."))
-        default: reject(error, fields: ["name": "title", "version": ""])
+        default: reject(error, fields: ["slug": "title", "version": ""])
         }
     }
 }

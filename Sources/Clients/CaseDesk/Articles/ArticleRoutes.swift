@@ -63,7 +63,7 @@ extension DeskRoutes {
             do {
                 return html(try await body(frame, context, query))
             } catch let error as CaseClientError
-                where error.code == .notFound && error.field == "name"
+                where error.code == .notFound && error.field == "slug"
             {
                 let title = session.t("There is no such article.")
                 let pane: HTML =

@@ -29,7 +29,8 @@ struct CcFields: Sendable {
 
     /// Puts the cluster's refusal of a recipient beside its field. Returns false for other errors.
     static func reject(_ error: CaseClientError, in form: inout Form) -> Bool {
-        guard let name = ["cc": "cc", "bcc": "bcc"][error.fieldName] else { return false }
+        let name = error.fieldName
+        guard ["cc", "bcc"].contains(name) else { return false }
         // The form has checked the syntax, so a request is invalid only for an address of ours.
         let isOwn = error.kind == .invalid && !error.refused
         form.reject(name, isOwn ? form.t.ownAddress : form.t.refusal(error, namesField: false))

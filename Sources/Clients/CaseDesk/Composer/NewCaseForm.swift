@@ -75,7 +75,12 @@ struct NewCaseForm: Sendable {
 
     mutating func reject(_ error: CaseClientError) {
         guard !CcFields.reject(error, in: &form) else { return }
-        form.reject(error, fields: ["message": "text", "files": "text", "requester": "name"])
+        form.reject(
+            error,
+            fields: [
+                "message": "text", "attachments": "text", "requester": "name", "email": "address",
+            ]
+        )
     }
 }
 

@@ -120,6 +120,6 @@ struct ReplyForm: Sendable {
                 form.t("Nothing was sent, because “\(step)” was refused. \(reason)")
             )
         }
-        form.reject(error, fields: ["message": "text", "question": "text", "files": "text"])
+        form.reject(error, fields: ["message": "text", "question": "text", "attachments": "text"])
     }
 }

@@ -9,7 +9,7 @@ struct ActionButton: Sendable {
     enum Input: String, Sendable {
         case reason, note, party
         case to, entry, text
-        case agent, queue, target, until, mark, remarks
+        case agent, queue, target, until, rating, comment
         /// A checkbox that confirms an irreversible action.
         case sure
     }

@@ -174,10 +174,10 @@ struct ActionForms {
                 isRequired: true
             )
         case .entry: return menu(name, t("Message to forward"), forwardChoices, form)
-        case .mark:
+        case .rating:
             let ratings = (1...5).reversed().map { ("\($0)", "\($0) / 5") }
             return form.field(name, t("Rating"), .select(ratings))
-        case .remarks: return form.field(name, t("Remarks"), .paragraphs)
+        case .comment: return form.field(name, t("Remarks"), .paragraphs)
         case .sure:
             let label = t("Erase all messages and customer details. This can't be undone.")
             return form.field(name, label, .checkbox, isRequired: true)

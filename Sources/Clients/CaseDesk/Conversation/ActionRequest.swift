@@ -34,7 +34,7 @@ struct ActionRequest {
         switch name {
         case "update", "add-address":
             guard form["address"].isEmpty || ContactURI.mail(form["address"]) != nil else {
-                throw .invalid("requester.address")
+                throw .invalid("requester.email")
             }
             return .update(
                 .with {
@@ -57,7 +57,7 @@ struct ActionRequest {
         // A browser enforces the checkbox by itself, but the desk's forms turn its checks off.
         case "erase" where form.given("part") != nil && form["sure"].isEmpty:
             throw .invalid("sure")
-        case "mark-sender": form["kind"] = form["as"]
+        case "mark-sender": (form["kind"], form["email"]) = (form["as"], form["address"])
         case "close": form["notes"] = form["note"]
         case "add-tag", "remove-tag": form["tag"] = form["text"]
         default: break

@@ -67,7 +67,7 @@ extension DeskPage.RejectedForm {
         default:
             [
                 "reason": "reason", "requester_name": "name", "requester_email": "address",
-                "requester_phone": "phone",
+                "requester_phone": "phone", "email": "address",
             ]
         }
     }

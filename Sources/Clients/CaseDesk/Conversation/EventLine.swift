@@ -40,8 +40,8 @@ struct EventLine {
         case (.reply, _) where isAutomatic && entry.text.isEmpty:
             t.markup("Reminder sent to the customer")
         case (.status, "status"): statusChange
-        case (.status, "help"): "\(t.alert(AlertReason(label: entry.newValue)))"
-        case (.status, "helped"): t.markup("Supervisor alert dismissed by \(actor)")
+        case (.status, "alert"): "\(t.alert(AlertReason(label: entry.newValue)))"
+        case (.status, "alert_dismissed"): t.markup("Supervisor alert dismissed by \(actor)")
         case (.status, "escalation"): escalation
         case (.status, "parked"): parking
         case (.status, "waiting") where entry.newValue != "requester":
@@ -57,7 +57,7 @@ struct EventLine {
         case (.scheduledReply, "scheduled"):
             namedTime.map { t.markup("Reply scheduled for \($0) by \(actor)") }
         case (.scheduledReply, "held"):
-            entry.newValue == HoldReason.cancelled.label
+            HoldReason(label: entry.newValue) == .cancelled
                 ? t.markup("Scheduled reply cancelled by \(actor)")
                 : t.markup("Scheduled reply not sent")
         case (.scheduledReply, "discarded"): t.markup("Scheduled reply removed by \(actor)")
@@ -161,9 +161,9 @@ struct EventLine {
         // The changes of name and address that come with a new customer have their own lines.
         case "requester": return nil
         case "requester.verified": return t.markup("The customer verified \(new)")
-        case "requester.signed-in": return t.markup("The visitor signed in on your site as \(new)")
+        case "requester.signed_in": return t.markup("The visitor signed in on your site as \(new)")
         case "chat.ended": return t.markup("The visitor ended the chat")
-        case "unread": return t.markup("Marked as read by \(actor)")
+        case "has_unread_feedback": return t.markup("Marked as read by \(actor)")
         case "title": return t.markup("Subject changed to “\(new)” by \(actor)")
         case "priority":
             return t.markup("Priority set to \(t.word(for: Priority(label: new))) by \(actor)")
@@ -178,12 +178,12 @@ struct EventLine {
             case .automated: t.markup("\(old) marked as an automated sender by \(actor)")
             default: t.markup("\(old) unmarked by \(actor)")
             }
-        case LinkKind.mergedInto.label where new.isEmpty:
+        case _ where entry.linkKind == .mergedInto && new.isEmpty:
             return t.markup("Merge undone by \(actor)")
-        case LinkKind.mergedFrom.label where new.isEmpty:
+        case _ where entry.linkKind == .mergedFrom && new.isEmpty:
             return t.markup("Case \(entry.otherNumber.label) is no longer merged into this one")
         // Links stand before and after the conversation.
-        case let field where LinkKind(label: field) != nil: return nil
+        case _ where entry.linkKind != nil: return nil
         default:
             return new.isEmpty
                 ? t.markup("\(fieldTitle) removed by \(actor)")
@@ -195,7 +195,7 @@ struct EventLine {
     private var fieldTitle: String {
         switch entry.field {
         case "requester.name": t("Customer's name")
-        case "requester.address": t("Email address")
+        case "requester.email": t("Email address")
         case "requester.phone": t("Phone number")
         case "external_id": t("External ID")
         default:
@@ -215,4 +215,9 @@ extension Language {
         case nil: self("Supervisor alert")
         }
     }
+}
+
+extension Entry {
+    /// The kind of link that the entry adds or removes.
+    var linkKind: LinkKind? { kind == .field ? LinkKind(label: field) : nil }
 }

@@ -81,16 +81,17 @@ struct MergedConversation: Component {
     /// Offers to remove the Cc recipients who were added during a merge that has been undone. The
     /// offer stays until staff reply.
     private var leftCopies: [HTML] {
-        let (record, link) = (log.record, LinkKind.mergedFrom.label)
+        let record = log.record
         guard record.allows(.markSender) else { return [] }
         let repliedAt = entries.last { $0.kind == .reply && $0.isByStaff }?.number ?? 0
         let undos = entries.filter {
-            $0.field == link && $0.newValue.isEmpty && $0.number > repliedAt
+            $0.linkKind == .mergedFrom && $0.newValue.isEmpty && $0.number > repliedAt
         }
         let marked = undos.flatMap { undo -> [String] in
             let before = entries.prefix { $0.number < undo.number }
             let mergedAt =
-                before.last { $0.field == link && $0.newValue == undo.oldValue }?.number ?? 0
+                before.last { $0.linkKind == .mergedFrom && $0.newValue == undo.oldValue }?.number
+                ?? 0
             return before.filter { $0.field == "sender" && $0.number > mergedAt }.map(\.oldValue)
         }
         return record.senders.filter { $0.kind == .participant && marked.contains($0.email) }.map {
@@ -260,7 +261,7 @@ extension Entry {
     }
 
     fileprivate var isMerge: Bool {
-        field == LinkKind.mergedInto.label && kind == .field && !newValue.isEmpty
+        linkKind == .mergedInto && !newValue.isEmpty
     }
 }
 

@@ -305,7 +305,7 @@ struct DashboardPage {
         case .noAgents: t("The team has no agents")
         case .skills: t("No agent has the required skills")
         case .unavailable: t("No agent is available")
-        case .full: t("All agents are at their maximum")
+        case .full: t("All agents are at their case limit")
         case .keptForChat: t("The remaining capacity is kept for chats")
         case .unaccepted: t("Each agent has three cases that they have not accepted")
         case .chatsOnly: t("This queue auto-assigns chats only")

@@ -11,7 +11,7 @@ extension Area {
 
 extension DeskRoutes {
     fileprivate func addDashboard(to router: DeskRouter) {
-        staffPage(router, "board") { session, _, _ in
+        staffPage(router, "dashboard") { session, _, _ in
             guard session.me.role != .requester else {
                 return .redirect(to: Self.home(of: session.me))
             }

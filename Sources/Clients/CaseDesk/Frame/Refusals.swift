@@ -96,9 +96,9 @@ extension Language {
 
     /// Says what a valid value looks like, for the fields that have only one kind of mistake.
     private func advice(for error: CaseClientError) -> String? {
-        switch error.field == "requester.address" ? "to" : error.fieldName {
+        switch error.field == "requester.email" ? "to" : error.fieldName {
         case "until": self("Choose a date and time in the future.")
-        case "to", "cc", "bcc":
+        case "to", "cc", "bcc", "requester_email":
             self("Enter a valid email address that is not one of your support addresses.")
         case "add_identities":
             self("Enter the customer's email address, or a phone number with its country code.")
@@ -119,7 +119,7 @@ extension Language {
     private func label(ofField name: String) -> String? {
         switch name {
         case "name", "display_name": self("Name")
-        case "address", "addresses", "requester_email": self("Email address")
+        case "email", "emails", "addresses", "requester_email": self("Email address")
         case "phone", "requester_phone": self("Phone number")
         case "title": self("Subject")
         case "text", "message", "question": self("Message")
@@ -131,7 +131,7 @@ extension Language {
         case "agent": self("Agent")
         case "queue": self("Queue")
         case "tag", "tags": self("Tags")
-        case "words": self("Search")
+        case "query": self("Search")
         default: nil
         }
     }

@@ -152,9 +152,9 @@ export async function showKept() {
   await restoring;
   const id = location.pathname.split("/")[location.pathname.startsWith("/my/") ? 2 : 3];
   if (!id || !document.querySelector("#kept")) return;
-  const drafts = await Promise.all(["reply", "comment"].map(action => stored(`${ownPath || `/cases/${id}`}/${action}`)));
+  const draft = await stored(`${ownPath || `/cases/${id}`}/reply`);
   // A composer without a reply tab still shows the note.
-  const texts = drafts.flatMap(draft => replyAndNote(JSON.parse(draft || "{}").values).slice(0, composer() ? 1 : 2)).filter(Boolean);
+  const texts = replyAndNote(JSON.parse(draft || "{}").values).slice(0, composer() ? 1 : 2).filter(Boolean);
   // An update may have removed the place while the drafts were read.
   const place = document.querySelector("#kept");
   if (!place?.hidden) return;

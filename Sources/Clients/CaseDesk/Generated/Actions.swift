@@ -20,7 +20,7 @@ extension ActionButton {
         ActionButton(action: "escalate", label: Phrase("Escalate"), icon: .up, key: "E", fields: [.target, .reason], isNext: false, opensNextCase: true, actsAtOnce: false),
         ActionButton(action: "forward", label: Phrase("Forward"), icon: .mail, key: "", fields: [.to, .entry, .text], isNext: false, opensNextCase: false, actsAtOnce: false),
         ActionButton(action: "wait-on-third-party", label: Phrase("Wait on a third party"), icon: .clock, key: "", fields: [.party, .reason], isNext: false, opensNextCase: true, actsAtOnce: false),
-        ActionButton(action: "review", label: Phrase("Review"), icon: .eye, key: "", fields: [.mark, .remarks], isNext: true, opensNextCase: false, actsAtOnce: false),
+        ActionButton(action: "review", label: Phrase("Review"), icon: .eye, key: "", fields: [.rating, .comment], isNext: true, opensNextCase: false, actsAtOnce: false),
         ActionButton(action: "close", label: Phrase("Close case"), icon: .solved, key: "", fields: [.note], isNext: false, opensNextCase: true, actsAtOnce: false),
         ActionButton(action: "restore", label: Phrase("Restore"), icon: .undo, key: "", fields: [], isNext: true, opensNextCase: false, actsAtOnce: false),
         ActionButton(action: "mark-spam", label: Phrase("Spam"), icon: .block, key: "!", fields: [], isNext: false, opensNextCase: true, actsAtOnce: false),

@@ -96,7 +96,7 @@ extension DeskView {
         case .mentions: (query.mentionsMe, query.statuses) = (true, offeredStatuses)
         case .trash: query.statuses = [.deleted]
         case .queue(let name): (query.queue, query.statuses) = (name, CaseFilter.live)
-        case .find(let words): (query.query, query.order) = (words, .activeFirst)
+        case .search(let words): (query.query, query.order) = (words, .activeFirst)
         case .customer(let name): (query.requester, query.order) = (name, .activeFirst)
         case .saved:
             query = (saved ?? SavedView()).list

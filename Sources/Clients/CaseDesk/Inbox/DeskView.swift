@@ -1,7 +1,7 @@
 import CaseClient
 import Foundation
 
-/// A case list on the desk, as named in a URL: `mine`, `queue.support`, `find.ann%20berg`, or with
+/// A case list on the desk, as named in a URL: `mine`, `queue.support`, `search.ann%20berg`, or with
 /// the user's choices, `mine;priority=urgent;sort=newest`.
 ///
 /// The choices are part of the name, so every link and form that carries a view keeps them.
@@ -30,7 +30,7 @@ struct DeskView: Hashable, Sendable {
         /// A colleague's live cases.
         case assignee(String)
         /// Cases with these words in the title or the customer's details.
-        case find(String)
+        case search(String)
         /// All cases of one customer.
         case customer(String)
         /// A saved view: one of the user's own, or a shared one.
@@ -87,7 +87,7 @@ struct DeskView: Hashable, Sendable {
     static let mentions = DeskView(.mentions)
     static func queue(_ name: String) -> DeskView { DeskView(.queue(name)) }
     static func assignee(_ name: String) -> DeskView { DeskView(.assignee(name)) }
-    static func find(_ words: String) -> DeskView { DeskView(.find(words)) }
+    static func search(_ words: String) -> DeskView { DeskView(.search(words)) }
     static func customer(_ name: String) -> DeskView { DeskView(.customer(name)) }
 
     var isOfColleague: Bool { if case .assignee = kind { true } else { false } }
@@ -104,7 +104,7 @@ struct DeskView: Hashable, Sendable {
         case .trash: []
         case .due, .alerts: CaseFilter.live
         case .mine, .assignee: [.assigned, .open, .parked, .pending, .resolved, .closed]
-        case .all, .queue, .find, .customer, .saved:
+        case .all, .queue, .search, .customer, .saved:
             CaseFilter.live + [.resolved, .closed, .archived]
         }
     }
@@ -115,7 +115,7 @@ struct DeskView: Hashable, Sendable {
         case (.status, .trash), (.queue, .queue): false
         case (.assignee, .mine), (.assignee, .assignee), (.assignee, .resolved): false
         case (.assignee, .unassigned): false
-        case (.sort, .due), (.sort, .find), (.sort, .customer), (.sort, .saved): false
+        case (.sort, .due), (.sort, .search), (.sort, .customer), (.sort, .saved): false
         default: true
         }
     }
@@ -155,8 +155,9 @@ struct DeskView: Hashable, Sendable {
     // MARK: Addresses
 
     private static let names: [Kind: String] = [
-        .mine: "mine", .unassigned: "waiting", .resolved: "solved", .allResolved: "all-resolved",
-        .all: "all", .due: "due", .alerts: "help", .trash: "bin", .mentions: "mentions",
+        .mine: "mine", .unassigned: "unassigned", .resolved: "resolved",
+        .allResolved: "all-resolved",
+        .all: "all", .due: "due", .alerts: "alerts", .trash: "trash", .mentions: "mentions",
         .inProgress: "in-progress",
     ]
 
@@ -179,7 +180,7 @@ struct DeskView: Hashable, Sendable {
         return switch parts[0] {
         case "queue": .queue(name)
         case "assignee": .assignee(name)
-        case "find": .find(name)
+        case "search": .search(name)
         case "customer": .customer(name)
         case "view": .saved(name, isShared: false)
         case "shared": .saved(name, isShared: true)
@@ -193,7 +194,7 @@ struct DeskView: Hashable, Sendable {
             switch kind {
             case .queue(let name): "queue.\(Self.encoded(name))"
             case .assignee(let name): "assignee.\(Self.encoded(name))"
-            case .find(let words): "find.\(Self.encoded(words))"
+            case .search(let words): "search.\(Self.encoded(words))"
             case .customer(let name): "customer.\(Self.encoded(name))"
             case .saved(let name, let isShared):
                 "\(isShared ? "shared" : "view").\(Self.encoded(name))"

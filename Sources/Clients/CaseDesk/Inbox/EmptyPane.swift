@@ -50,7 +50,7 @@ struct EmptyPane: Component {
         case .trash:
             let text = t("Deleted cases and spam can be restored from here for 30 days.")
             return state(.bin, t("Trash is empty"), text)
-        case .find, .customer:
+        case .search, .customer:
             return state(
                 .search,
                 t("No cases found"),

@@ -36,7 +36,7 @@ struct Navigation {
 
     private var html: HTML {
         // The search terms stay in the field, so that the user can edit them.
-        var words = if case .find(let words) = view?.kind { words } else { "" }
+        var words = if case .search(let words) = view?.kind { words } else { "" }
         if case .search(let typed) = destination { words = typed }
         let find: HTML = """
             <form class="find" action="/search" role="search">\(Icon.search.html())<input name="q" type="search" maxlength="\(SearchPage.wordsMax)" \
@@ -166,7 +166,7 @@ extension Language {
         case .alerts: self("Supervisor alerts")
         case .mentions: self("Mentions")
         case .trash: self("Trash")
-        case .queue(let name), .assignee(let name), .find(let name), .customer(let name),
+        case .queue(let name), .assignee(let name), .search(let name), .customer(let name),
             .saved(let name, _):
             name
         }

@@ -19,7 +19,7 @@ extension DeskRoutes {
             }
             return .redirect(to: (DeskView(form["view"]) ?? .mine).path)
         }
-        form(router, "here") { session, _, _, form in
+        form(router, "heartbeat") { session, _, _, form in
             let options = CaseCallOptions(token: session.token)
             try await client.directory.heartbeat(typingOn: CaseID(form["case"]), options: options)
             return Response(status: .noContent)

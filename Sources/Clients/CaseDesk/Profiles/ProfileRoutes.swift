@@ -52,8 +52,8 @@ extension DeskRoutes {
             )
         } catch {
             guard Self.isForms(error) else { throw error }
-            guard error.field == "words" else { return .redirect(to: ProfileListPage.path) }
-            form.reject(error, fields: ["words": "q"])
+            guard error.field == "query" else { return .redirect(to: ProfileListPage.path) }
+            form.reject(error, fields: ["query": "q"])
         }
         let page = ProfileListPage(session: session, form: form, found: found)
         return html(page.html, status: form.isValid ? .ok : .badRequest)

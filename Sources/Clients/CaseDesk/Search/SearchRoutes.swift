@@ -10,7 +10,7 @@ extension Area {
 
 extension DeskRoutes {
     fileprivate func addSearch(to router: DeskRouter) {
-        page(router, "find") { session, request, _ in
+        page(router, "search") { session, request, _ in
             guard session.seesCases else { return .redirect(to: Self.home(of: session.me)) }
             let values = try FormValues(query: request)
             let address = SearchAddress(values)

@@ -140,7 +140,7 @@ struct ChecklistPage {
             let addresses = mailboxes.map(\.email).joined(separator: ", ")
             let arrival = t("Write to it, and your email appears under Unassigned.")
             return addresses.isEmpty
-                ? box(.mail, "\(t("Email is sent through your mail relay."))", .email)
+                ? box(.mail, "\(t("Email is sent through your email relay."))", .email)
                 : box(
                     .mail,
                     "\(SettingsPage.name(addresses))<br><small>\(arrival)</small>",

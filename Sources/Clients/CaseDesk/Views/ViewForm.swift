@@ -59,7 +59,7 @@ struct ViewForm {
         switch error.kind {
         case .exists: form.reject("name", t("This name is taken."))
         case .tooMany: form.reject("", t("There is no room for another view. Delete one first."))
-        default: form.reject(error, fields: ["assignee": "assignee"])
+        default: form.reject(error, fields: ["query": "words"])
         }
     }
 
