@@ -22,7 +22,7 @@ struct BulkCommand: AsyncParsableCommand {
               casectl case bulk ID OTHER_ID --add-tag outage --priority high
               casectl case bulk ID OTHER_ID --assign eva
               casectl case list --tag outage --status open --all -o json > outage.json
-              casectl case bulk - --saved-reply Fixed --resolve --idempotency-key fix < outage.json
+              casectl case bulk - --saved-reply Fixed --idempotency-key x1 < outage.json
             """
     )
 

@@ -88,7 +88,7 @@ extension TopMetrics {
         let load = node.load
         return [
             "node_id": node.id, "address": node.address, "answers": load != nil,
-            "objections": load?.notReadyReasons ?? [], "uptime_ms": load?.uptimeMs,
+            "not_ready_reasons": load?.notReadyReasons ?? [], "uptime_ms": load?.uptimeMs,
             "leads": node.leads,
             "calls_per_second": node.rates?.calls, "calls_open": load?.callsOpen,
             "connections": load?.connections, "commands_per_second": node.rates?.commands,

@@ -9,7 +9,7 @@ import Testing
 /// data directories.
 @Suite(.long, .timeLimit(.minutes(5)))
 struct ErasureTests {
-    /// Strings that must be gone after the erasure. They appear in the mail's header, subject and
+    /// Strings that must be gone after the erasure. They appear in the email's header, subject and
     /// body, and in staff messages.
     private static let words = ["Zweifel", "q.zweifel@clinic", "glioblastoma", "born in 1961"]
     private static let kept = "a lamp that flickers"

@@ -7,9 +7,9 @@ import Testing
 
 @testable import casebench
 
-/// Goal: every incoming mail becomes exactly one case or one message on a case, despite duplicates,
-/// reordering and damage. An unusable mail is refused with a specific error.
-/// Method: send real mails, complete and randomly truncated, to a real node, eight at a time. Then
+/// Goal: every incoming email becomes exactly one case or one message on a case, despite duplicates,
+/// reordering and damage. An unusable email is refused with a specific error.
+/// Method: send real emails, complete and randomly truncated, to a real node, eight at a time. Then
 /// compare the node's contents with the responses. Requires CASECLUSTER_SHARED, the folder that
 /// holds `intake/mail`. If the variable is set, the folder must exist.
 @Suite(
@@ -30,7 +30,7 @@ struct IntakeProcessTests {
 
     typealias Outcome = Result<SubmitResponse, CaseClientError>
 
-    /// Submits mails concurrently and returns the outcomes in input order.
+    /// Submits emails concurrently and returns the outcomes in input order.
     private func submit(_ mails: [[UInt8]], _ client: CaseClient) async throws -> [Outcome] {
         try await inParallel(mails.count, inFlight: Self.atATime) { position in
             do throws(CaseClientError) {
@@ -51,7 +51,7 @@ struct IntakeProcessTests {
                 #expect(!receipt.duplicate, "\(mail.name)")
                 #expect(receipt.outcome != nil, "\(mail.name)")
                 first[mail.name] = receipt
-                // A delivery report for a mail that this cluster did not send belongs to no case.
+                // A delivery report for an email that this cluster did not send belongs to no case.
                 guard receipt.outcome != .rejected else { continue }
                 let id = try #require(receipt.id)
                 expected[Census.Raw(caseID: id, bytes: mail.bytes), default: 0] += 1
@@ -79,7 +79,7 @@ struct IntakeProcessTests {
         }
     }
 
-    /// When copies of a mail arrive concurrently, exactly one is accepted.
+    /// When copies of an email arrive concurrently, exactly one is accepted.
     @Test(arguments: [UInt64(1), 2])
     func concurrentDuplicatesAreAcceptedOnce(seed: UInt64) async throws {
         let mails = try SampleMails.all()
@@ -102,7 +102,7 @@ struct IntakeProcessTests {
         }
     }
 
-    /// A truncated mail is accepted if its sender can be parsed. Otherwise it is refused with a
+    /// A truncated email is accepted if its sender can be parsed. Otherwise it is refused with a
     /// specific error.
     @Test(arguments: [UInt64(1)])
     func truncatedMailIsAcceptedIfItHasASender(seed: UInt64) async throws {
@@ -144,7 +144,7 @@ struct IntakeProcessTests {
                 }
             }
             let census = try await Census.take(scene.supervisor)
-            // The node must hold exactly the accepted mails, byte for byte.
+            // The node must hold exactly the accepted emails, byte for byte.
             #expect(census.raws == expected, "SEED=\(seed)")
             for (cut, outcome) in zip(cuts, outcomes) {
                 guard case .success(let receipt) = outcome, receipt.duplicate,
@@ -161,7 +161,7 @@ struct IntakeProcessTests {
         }
     }
 
-    /// Tests the largest mail that is stored in full, and larger mails.
+    /// Tests the largest email that is stored in full, and larger emails.
     @Test func aLongMailIsStoredWholeAndAnOversizedOneIsRefused() async throws {
         try await withNode { scene in
             func mail(_ count: Int) -> [UInt8] {
@@ -183,13 +183,13 @@ struct IntakeProcessTests {
             let tooLarge = await refusal {
                 try await scene.intake.intake.submit(.email(mail(most + 1)))
             }
-            #expect(tooLarge?.kind == .tooLong && tooLarge?.field == "mail")
+            #expect(tooLarge?.kind == .tooLong && tooLarge?.field == "email")
             #expect(tooLarge?.code == .invalidArgument && tooLarge?.attempts == 1)
             #expect(
                 tooLarge?.message.contains("\(most)") == true,
                 "\(String(describing: tooLarge))"
             )
-            // A mail far above the message size limit is rejected without being read.
+            // An email far above the message size limit is rejected without being read.
             let error = await refusal {
                 try await scene.intake.intake.submit(.email(mail(most * 2)))
             }

@@ -221,8 +221,8 @@ struct LifecycleProcessTests {
             }
             let open = try await anna.cases.get(id)
             #expect(open.status == .open && open.nextTimerAtMs == 0 && open.resolvedAtMs == 0)
-            // A customer's comment may be just a thank-you, so the case counts as reopened only
-            // after staff reply to the comment.
+            // A customer's reply may be just a thank-you, so the case counts as reopened only
+            // after staff reply to the reply.
             let counted = round % 3 == 1 ? round : round + 1
             #expect(open.assignee == "anna" && open.reopenCount == UInt32(counted))
         }

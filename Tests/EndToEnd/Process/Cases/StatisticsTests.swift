@@ -33,7 +33,7 @@ struct StatisticsTests {
                 }
             )
         }
-        for (name, value) in [("night", "every 1s"), ("reopen-window", "5s")] {
+        for (name, value) in [("archive-time", "every 1s"), ("reopen-window", "5s")] {
             try await admin.cluster.setSetting(name, to: value)
         }
         let boss = try await nodes.enrol("sam", .supervisor)

@@ -13,17 +13,17 @@ import Testing
 @Suite(.long, .timeLimit(.minutes(10)))
 struct SnapshotCrashTests {
     static let shards = 2
-    /// Retains only about five comments per group in the log, so that a follower soon needs a
+    /// Retains only about five replies per group in the log, so that a follower soon needs a
     /// snapshot.
     static let arguments = [
         "--shards", "\(shards)", "--checkpoint-entries", "32", "--retained-log-bytes", "65536",
         "--log-segment-bytes", "1048576",
     ]
-    /// Uses large comments, so that a snapshot is sent in several chunks.
+    /// Uses large replies, so that a snapshot is sent in several chunks.
     static let textBytes = 4_000
-    /// The number of comments written before the test starts to disrupt the follower. They put a
+    /// The number of replies written before the test starts to disrupt the follower. They put a
     /// few megabytes in each store.
-    static let commentsBefore = 600
+    static let repliesBefore = 600
     /// How many log entries the follower must fall behind the other nodes' checkpoints. They keep
     /// far fewer entries than this, so the follower will need a snapshot.
     static let entriesAhead: UInt64 = 64
@@ -37,7 +37,7 @@ struct SnapshotCrashTests {
     func followerSurvivesKillsDuringSnapshotInstall(seed: UInt64) async throws {
         let scene = try await Scene(seed)
         let load = scene.load
-        await load.advance(by: Self.commentsBefore)
+        await load.advance(by: Self.repliesBefore)
         for _ in 0..<Self.rounds {
             try await scene.killInTransfer()
             for step in [SnapshotAim.Step.prepared, .swap, .installed] {
@@ -46,7 +46,7 @@ struct SnapshotCrashTests {
             try await scene.comeBack()
         }
         print(
-            "a follower killed \(scene.kills.count) times on a snapshot's way, comments acknowledged:",
+            "a follower killed \(scene.kills.count) times on a snapshot's way, replies acknowledged:",
             "\(load.total.acknowledged); what each kill left:\n  "
                 + scene.kills.joined(separator: "\n  ")
         )

@@ -36,18 +36,18 @@ struct DamageTests {
         }
     }
 
-    /// Starts a node and writes comments. Also creates a separate case, to which a test can add a
-    /// comment later. The node is left running.
+    /// Starts a node and writes replies. Also creates a separate case, to which a test can add a
+    /// reply later. The node is left running.
     private func prepare(
         _ arguments: [String] = arguments,
-        comments: Int
+        replies: Int
     ) async throws -> (Scene, NodeProcess) {
         let options = try NodeProcess.Options(arguments)
         let node = try await NodeProcess.start(options)
         let agent = try await node.enrol("load", .agent)
         let caseID = try await agent.cases.create(.entered("one more", assignToMe: true)).id
         let load = try await ReplyLoad(agent, workers: 4)
-        await load.advance(by: comments)
+        await load.advance(by: replies)
         await load.stop()
         return (Scene(options: options, load: load, caseID: caseID), node)
     }
@@ -56,13 +56,13 @@ struct DamageTests {
 
     /// A node must recover from a log write that a crash left incomplete.
     ///
-    /// The test kills a node and saves its files. It restarts the node, adds one comment and kills
+    /// The test kills a node and saves its files. It restarts the node, adds one reply and kills
     /// it again. It then appends only part of the new log bytes to the saved log, which looks like
     /// an interrupted, unacknowledged write. The saved `log.meta` does not mark these bytes as
     /// durable.
     @Test(arguments: [UInt64(1)])
     func tornWriteLosesNoAcknowledgedData(seed: UInt64) async throws {
-        let (scene, first) = try await prepare(comments: 60)
+        let (scene, first) = try await prepare(replies: 60)
         await first.kill()
         let before = scene.options.directory.path + "/before"
         try copyDirectory(scene.options.dataDirectory, before)
@@ -103,17 +103,17 @@ struct DamageTests {
             try LogOnDisk(dataDirectory: options.dataDirectory).write(segment, to: name)
             let node = try await NodeProcess.start(options)
             try await scene.load.expectIntact(context)
-            let isThere = try await comments(scene) == 1
+            let isThere = try await replies(scene) == 1
             kept += isThere ? 1 : 0
-            if cut == 0 { #expect(!isThere, "\(context): a comment out of nothing") }
+            if cut == 0 { #expect(!isThere, "\(context): a reply out of nothing") }
             if cut == tail.count { #expect(isThere, "\(context): nothing was cut") }
-            // A client that got no response retries, and the comment is stored exactly once.
+            // A client that got no response retries, and the reply is stored exactly once.
             try await scene.agent.cases.execute(
                 .reply("one more"),
                 on: scene.caseID,
                 options: key
             )
-            #expect(try await comments(scene) == 1, "\(context)")
+            #expect(try await replies(scene) == 1, "\(context)")
             await #expect(throws: Never.self, "\(context)") { try await node.stop() }
         }
         print(
@@ -121,7 +121,7 @@ struct DamageTests {
         )
     }
 
-    private func comments(_ scene: Scene) async throws -> Int {
+    private func replies(_ scene: Scene) async throws -> Int {
         try await scene.agent.cases.listEntries(scene.caseID).entries.filter { $0.kind == .reply }
             .count
     }
@@ -130,7 +130,7 @@ struct DamageTests {
 
     @Test(arguments: [UInt64(1)])
     func corruptionOfDurableLogIsReportedAndUntouched(seed: UInt64) async throws {
-        let (scene, node) = try await prepare(comments: 60)
+        let (scene, node) = try await prepare(replies: 60)
         try await node.stop()
         let whole = LogOnDisk(dataDirectory: scene.options.dataDirectory)
         let mark = try whole.mark()
@@ -182,7 +182,7 @@ struct DamageTests {
         // Checkpoint frequently, so that the stores hold data that is no longer in the log.
         let (scene, node) = try await prepare(
             Self.arguments + ["--checkpoint-entries", "16"],
-            comments: 150
+            replies: 150
         )
         await node.kill()
         let middle = scene.options.directory.path + "/middle"
@@ -193,7 +193,7 @@ struct DamageTests {
         let storeFile = URL(filePath: "\(scene.options.dataDirectory)/store/\(store)")
         for number in 0..<40 {
             try await scene.agent.cases.execute(.reply("later \(number)"), on: scene.caseID)
-            // A checkpoint runs in the background. The comments after it sync the compaction.
+            // A checkpoint runs in the background. The replies after it sync the compaction.
             guard number == 19 else { continue }
             try await eventually { try Data(contentsOf: storeFile).contains("later 0".utf8) }
         }
@@ -258,13 +258,13 @@ struct DamageTests {
         // Control: an undamaged copy starts and has all data.
         let again = try await NodeProcess.start(try scene.copy(of: scene.options.dataDirectory))
         try await scene.load.expectIntact()
-        #expect(try await comments(scene) == 40)
+        #expect(try await replies(scene) == 40)
         try await again.stop()
     }
 
     /// A missing store is rebuilt if the log still holds all entries.
     @Test func missingStoreIsRebuiltFromACompleteLog() async throws {
-        let (scene, node) = try await prepare(comments: 40)
+        let (scene, node) = try await prepare(replies: 40)
         await node.kill()
         let options = try scene.copy(of: scene.options.dataDirectory)
         try FileManager.default.removeItem(atPath: options.dataDirectory + "/store")

@@ -114,7 +114,7 @@ struct HostileWireTests {
             try await create("links[0].kind") { $0.links = [.with { $0.id = scene.caseID }] }
             try await execute("case_id") { $0 = .with { $0.action = .accept(.init()) } }
             let actions: [(String, ExecuteRequest.Action?)] = [
-                ("action", nil), ("comment.text", .reply(.init())),
+                ("action", nil), ("reply.text", .reply(.init())),
                 ("assign.agent", .assign(.init())),
                 ("assign.agent", .assign(.with { $0.agent = "nobody" })),
                 ("transfer_to_queue.queue", .transferToQueue(.with { $0.queue = "x" })),
@@ -123,8 +123,8 @@ struct HostileWireTests {
                 ("link.kind", .link(.with { $0.id = scene.caseID })),
             ]
             for (field, action) in actions { try await execute(field) { $0.action = action } }
-            let comment = scene.execute { $0.action = .reply(.with { $0.text = long }) }
-            try await invalid("comment.text", "Cases/Execute", comment, by: sven, kind: "too-long")
+            let reply = scene.execute { $0.action = .reply(.with { $0.text = long }) }
+            try await invalid("reply.text", "Cases/Execute", reply, by: sven, kind: "too-long")
             // Swift's types cannot hold an enumeration's unknown number, so these are bytes.
             for (field, method, hex) in [
                 ("channel", "Create", "2063"), ("priority", "Create", "404d"),
@@ -205,7 +205,7 @@ struct HostileWireTests {
             for (client, field, request) in [
                 (cast.kim, "note", scene.execute { $0.action = .note(.with { $0.text = "n" }) }),
                 (
-                    cast.reviewer, "comment",
+                    cast.reviewer, "reply",
                     scene.execute { $0.action = .reply(.with { $0.text = "c" }) }
                 ),
                 (

@@ -71,7 +71,7 @@ struct PythonClientTests {
         #expect(report.title == "Räksmörgåsen")
         #expect(report.status == "CASE_STATUS_OPEN" && report.priority == "PRIORITY_HIGH")
         #expect(report.texts == ["går inte att öppna 🦐", "Vi tittar på det."])
-        #expect(report.seen == [["create-assigned", "1"], ["comment", "2"]])
+        #expect(report.seen == [["create_assigned", "1"], ["reply", "2"]])
         for (name, failure) in report.errors.sorted(by: { $0.key < $1.key }) {
             #expect(failure.hasDetail && !failure.message.isEmpty, "\(name): \(failure)")
         }

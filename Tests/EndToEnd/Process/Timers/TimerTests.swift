@@ -52,7 +52,7 @@ struct TimerTests {
         print(
             """
             \(Self.dueCases) due at once, the coordinator killed at \(atKill) closed: each closed once, the last one \
-            \(rest.time) after the kill; meanwhile \(rest.writes) comments, in as much time afterwards \(calm.writes)
+            \(rest.time) after the kill; meanwhile \(rest.writes) replies, in as much time afterwards \(calm.writes)
             """
         )
         try await nodes.startAll()
@@ -63,8 +63,8 @@ struct TimerTests {
         return atKill.lowerBound <= Self.dueCases * 9 / 10
     }
 
-    /// Writes comments sequentially until `isDone` returns.
-    /// - Returns: the number of comments and the elapsed time.
+    /// Writes replies sequentially until `isDone` returns.
+    /// - Returns: the number of replies and the elapsed time.
     private func writeAlong(
         _ client: CaseClient,
         until isDone: (CaseClient) async throws -> Void
@@ -72,14 +72,14 @@ struct TimerTests {
         let id = try await client.cases.create(.entered("it squeaks again")).id
         let begin = ContinuousClock.now
         let isOver = Locked(false)
-        async let writes = Self.comments(on: id, client) { isOver.withLock { $0 } }
+        async let writes = Self.replies(on: id, client) { isOver.withLock { $0 } }
         try await isDone(client)
         let time = ContinuousClock.now - begin
         isOver.withLock { $0 = true }
         return (try await writes, time)
     }
 
-    private static func comments(
+    private static func replies(
         on id: CaseID,
         _ client: CaseClient,
         until isOver: @Sendable () -> Bool
