@@ -3,7 +3,7 @@ package enum HelpLink {
     /// The path of the list and the search.
     package static let home = "/help"
 
-    /// The path of a public article's page. An article's ID needs no escaping.
+    /// The path of a public article's page. An article's slug needs no escaping.
     package static func path(of id: String) -> String { "\(home)/\(id)" }
 
     /// The link for an email or a reply, or nil if `site`, the setting `public-url`, is empty.

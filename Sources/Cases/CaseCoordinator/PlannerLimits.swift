@@ -1,7 +1,7 @@
 /// The limits of the coordinator's planners. Delays are counted in timer ticks, so that clock jumps
 /// do not affect retries.
 package enum PlannerLimits {
-    /// The part of an agent's maximum that only live chats may fill, in a team with a widget.
+    /// The part of an agent's case limit that only live chats may fill, in a team with a widget.
     /// Otherwise a backlog of email would leave no capacity for a visitor.
     static let casesKeptForChats = 2
     /// The number of unaccepted cases at which an agent is given only chats that ring. Otherwise the
@@ -28,7 +28,7 @@ package enum PlannerLimits {
     /// A cluster with many shards has more sweeps in flight, with smaller pages, so that each shard
     /// has its turn within this many round trips.
     static let sweepRoundsMax = 2
-    /// The maximum number of shards that archive concurrently. The nightly run is not urgent.
+    /// The maximum number of shards that archive concurrently. The archive run is not urgent.
     package static let nightShardsInFlightMax = 8
     /// The maximum number of `assigneeGone` and `assigneeBack` commands in flight.
     package static let noticesInFlightMax = 8
@@ -50,7 +50,7 @@ package enum PlannerLimits {
     /// all shards. On two cores, processing this many takes a third of a tick, which leaves time
     /// for other writes (see `RetryQueue.pause`).
     package static let pageCasesMax: UInt32 = 250
-    /// The nightly job erases `erasePageCases` cases of one shard, then pauses for
+    /// The archive run erases `erasePageCases` cases of one shard, then pauses for
     /// `eraseRestTicks`. The pause is needed because a small shard rewrites its database file after
     /// each batch, which can block the shard for half a second.
     static let erasePageCases: UInt32 = 100

@@ -333,7 +333,7 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
         }
     }
 
-    /// Completes the command that fires due timers. Customer replies may be missing while mail has
+    /// Completes the command that fires due timers. Customer replies may be missing while email has
     /// not been fetched yet, or after a restore. The command then skips the timers that such a
     /// reply could have cancelled.
     private func sweep(_ epoch: Epoch, asOf: Timestamp, limit: UInt32) -> ShardCommand {

@@ -25,9 +25,9 @@ package struct ShardState: Hashable, Sendable {
     /// The coordinator reserves an agent's capacity before it assigns a case. The current
     /// coordinator's reservations up to and including this number are cancelled.
     package internal(set) var reservationsEnded: UInt64 = 0
-    /// The number of the most recently started nightly run, or 0 if none has started.
+    /// The number of the most recently started archive run, or 0 if none has started.
     package internal(set) var night: UInt64 = 0
-    /// The cutoff time of the last nightly run, which archives cases closed before this time.
+    /// The cutoff time of the last archive run, which archives cases closed before this time.
     package internal(set) var nightBoundary = Timestamp.zero
     /// The version of formats and rules that the shard follows.
     package internal(set) var version = ClusterVersion.first
@@ -46,7 +46,7 @@ package struct ShardState: Hashable, Sendable {
     package internal(set) var retention: Retention?
     /// The queues that temporarily accept no cases, in the order in which they were closed.
     package internal(set) var closedQueues: [ClosedQueue] = []
-    /// The time of the next mail delivery attempt, or nil if no mail is waiting. Derived from the
+    /// The time of the next email delivery attempt, or nil if no email is waiting. Derived from the
     /// `deliveries` table, not stored.
     package internal(set) var nextDeliveryAt: Timestamp?
     /// The group's membership as of the applied index, as the replica encodes it; empty before the first change.

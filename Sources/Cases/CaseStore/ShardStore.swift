@@ -215,7 +215,7 @@ package final class ShardStore: Sendable {
             try file.rewrite(bytesMax: StoreLimits.rewriteBytesMax)
         }
         published.withLock { $0 = memory.state }
-        // Release SQLite's page cache after writing files or large mails. The writer never reads
+        // Release SQLite's page cache after writing files or large emails. The writer never reads
         // their pages again, so they would waste memory in every shard.
         if memory.hasFiles {
             try file.onWriter { db throws(StoreError) in
@@ -268,11 +268,11 @@ package final class ShardStore: Sendable {
         }
     }
 
-    /// Closes a store that was restored from a backup. First lowers its nightly run number and
+    /// Closes a store that was restored from a backup. First lowers its archive run number and
     /// directory version to the system group's values, if they are higher.
     ///
     /// The system group may have been restored to an earlier point. A shard with higher numbers
-    /// would ignore that group's next nightly run and queue changes as outdated.
+    /// would ignore that group's next archive run and queue changes as outdated.
     package func close(lastNight: UInt64, directoryVersion: UInt64) throws(StoreError) {
         try file.write { db throws(StoreError) in
             try translating {

@@ -39,11 +39,11 @@ package enum StoreLimits {
     package static let feedRowsMax: UInt64 = 200_000
     /// The maximum number of rows trimmed from the feed per log entry (about 1 ms).
     package static let feedPageMax: UInt64 = 1_000
-    /// How far the nightly job's cutoff time may be ahead of the shard's clock. Without a limit, a
+    /// How far the archive run's cutoff time may be ahead of the shard's clock. Without a limit, a
     /// wrong cutoff could permanently move that clock into the far future.
     package static let nightAheadMax = TimeSpan.days(1)
-    /// The maximum size in bytes of the key that identifies an incoming mail, chat or call. It fits
-    /// the longest legal Message-ID line (998 bytes, RFC 5322).
+    /// The maximum size in bytes of the key that identifies an incoming email, chat or call. It
+    /// fits the longest legal Message-ID line (998 bytes, RFC 5322).
     package static let claimKeyBytesMax = 1_000
     /// The maximum number of abandoned uploads that a shard removes each night. The shard also
     /// removes one abandoned upload, if there is any, whenever it stores a file chunk.
@@ -52,7 +52,7 @@ package enum StoreLimits {
     /// queue takes at most this long.
     static let timerPause = TimeSpan.seconds(60)
     /// The delay before a reply is sent to its Cc recipients, so that a slow relay delivers the
-    /// mail to the customer first.
+    /// email to the customer first.
     package static let copyDelay = TimeSpan.seconds(1)
     /// How long delivery is retried before a failure is recorded on the case. Mail servers use a
     /// similar period.

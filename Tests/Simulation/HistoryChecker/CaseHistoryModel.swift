@@ -25,9 +25,9 @@ package enum CaseInput: Sendable {
     case offerEnded
     /// The case is released because its assignee is absent or was removed from the directory.
     case released
-    /// A reply was delivered to the customer by mail.
+    /// A reply was delivered to the customer by email.
     case delivered
-    /// The delivery of a mail failed permanently.
+    /// The delivery of an email failed permanently.
     case deliveryFailed
     /// An agent was removed from the directory, which releases their cases.
     case assigneeGone(UserID)
@@ -124,7 +124,7 @@ package struct CaseHistoryModel: SequentialModel {
             return output == .seen(state.record.map { CaseView($0) }) ? state : nil
         case .command(let command):
             // A reply that bounces in the Trash makes the restored case active. The recorded
-            // operation does not say whether the mail was a reply, so try both possibilities.
+            // operation does not say whether the email was a reply, so try both possibilities.
             var withoutBounce = state
             withoutBounce.record?.waitsSince = nil
             return step(state, command, output)
@@ -145,7 +145,7 @@ package struct CaseHistoryModel: SequentialModel {
         case .released: return byTimer(state, .release(note: "gone"), output)
         case .delivered: return byTimer(state, .delivered(Self.report("")), output)
         case .deliveryFailed:
-            // The recorded operation does not say whether the undelivered mail was a staff reply,
+            // The recorded operation does not say whether the undelivered email was a staff reply,
             // so try both possibilities.
             return byTimer(state, .deliveryFailed(Self.report("no")), output)
                 ?? byTimer(state, .deliveryFailed(Self.report("no", isAnswer: false)), output)
@@ -197,9 +197,9 @@ package struct CaseHistoryModel: SequentialModel {
             assignment: AssignmentContext(acceptTimeout: .seconds(1))
         )
         let facts = facts(of: state, command)
-        // Apply timer commands at `distantFuture`, so that they are always due. Apply mail delivery
-        // reports at `now` instead. A report starts a new timer, which would never become due if it
-        // started at `distantFuture`.
+        // Apply timer commands at `distantFuture`, so that they are always due. Apply email
+        // delivery reports at `now` instead. A report starts a new timer, which would never become
+        // due if it started at `distantFuture`.
         let isReport = [.delivered, .deliveryFailed].contains(action.name)
         let at = isReport ? Self.now : .distantFuture
         switch CaseMachine.step(record, command, at: at, facts: facts) {

@@ -6,7 +6,8 @@ import Primitives
 /// The store must match its results and contents, and the coordinator's simulations run against it.
 /// The model and the store both use `CaseMachine`, which is tested separately.
 struct NaiveShard {
-    /// The store's limits of the same names. By default, keys expire at once and mails do not wait.
+    /// The store's limits of the same names. By default, keys expire at once and emails do not
+    /// wait.
     struct Limits {
         var keyLifetime = TimeSpan.seconds(0)
         var keySlack = TimeSpan.seconds(0)
@@ -226,7 +227,7 @@ struct NaiveShard {
             }
             let action: CaseAction =
                 switch timer.kind {
-                case .erase: .erase(reason: "It has been in the bin for 30 days.")
+                case .erase: .erase(reason: "It has been in the trash for 30 days.")
                 case .forget, .settle, .resume: .resume
                 case .close: .closeByTimer(asOf: asOf)
                 case .remind: .remind
@@ -375,7 +376,7 @@ struct NaiveShard {
         timers += record.timers.map { ($0.at, record.id, $0.kind) }
     }
 
-    /// Records the timers and outgoing mails that a step produces.
+    /// Records the timers and outgoing emails that a step produces.
     private mutating func note(_ step: CaseStep, after old: CaseRecord?, _ command: CaseCommand) {
         let id = step.record.id
         retime(step.record, after: old)

@@ -28,7 +28,7 @@ struct DispatchAgent: Sendable {
         all(state.presences.filter { $0.presence == .available }.map(\.user), state)
     }
 
-    /// Returns those of `ids` who may own cases.
+    /// Returns those of `ids` who may be assigned cases.
     static func all(_ ids: [UserID], _ state: SystemState) -> [DispatchAgent] {
         let teams = state.widgets.compactMap { state.queue($0.queue)?.team }
         return ids.compactMap { state.user($0) }.compactMap { DispatchAgent($0, state, teams) }

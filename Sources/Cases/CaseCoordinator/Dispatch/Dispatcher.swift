@@ -63,8 +63,8 @@ struct Dispatcher: Sendable {
     var directoryVersion: UInt64?
     /// Tracks which staff members are currently present.
     var presence: PresenceTracker
-    /// The users who may own cases, cached for `board`. `version` is the directory version at
-    /// which they were read.
+    /// The users who may be assigned cases, cached for the board. `version` is the directory
+    /// version at which they were read.
     var assignees: (version: UInt64, entries: [UserRecord]) = (0, [])
     var shards: [Shard]
     var unknownShards: Int

@@ -204,7 +204,7 @@ package struct PresenceSign: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// An absent person who is allowed to own cases.
+/// An absent person who is allowed to be assigned cases.
 package struct Absence: Hashable, Sendable, ProtoMessage {
     package var id: UserID
     package var since: Timestamp
@@ -256,14 +256,14 @@ package struct Absences: Hashable, Sendable, ProtoMessage {
 
 /// Agents' loads and waiting cases, as the coordinator knows them.
 package struct DispatchStatus: Hashable, Sendable, ProtoMessage {
-    /// A person or AI agent that may own cases.
+    /// A person or AI agent that may be assigned cases.
     package struct Agent: Hashable, Sendable, ProtoMessage {
         package var id: UserID
         /// Whether the agent is present and accepts new cases.
         package var presence: Presence
         /// The number of the agent's assigned and open cases.
         package var activeCases: UInt32
-        /// The agent's maximum number of cases.
+        /// The agent's case limit.
         package var caseLimit: UInt32
 
         package init(

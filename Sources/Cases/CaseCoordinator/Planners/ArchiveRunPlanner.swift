@@ -2,7 +2,7 @@ import CaseDirectory
 import CaseModel
 import Primitives
 
-/// Runs the nightly job, in which every shard archives its closed cases and erases cases past their
+/// Runs the archive run, in which every shard archives its closed cases and erases cases past their
 /// retention period.
 ///
 /// The system group records which shards have finished, so a new coordinator can resume an
@@ -13,7 +13,7 @@ struct ArchiveRunPlanner: Sendable {
     struct View: Sendable {
         var schedule: ArchiveSchedule
         var zone: ZoneRules
-        /// The cutoff time of the last nightly run, which archived the cases closed before it.
+        /// The cutoff time of the last archive run, which archived the cases closed before it.
         /// Before the first run, this is the cluster's creation time.
         var behind: Timestamp
         var nextNumber: UInt64
@@ -23,7 +23,7 @@ struct ArchiveRunPlanner: Sendable {
         var shardCount: Int
     }
 
-    /// A step of the nightly run that must be recorded in the system group.
+    /// A step of the archive run that must be recorded in the system group.
     private enum Record: Hashable, Comparable, Sendable {
         case plan
         case done(ShardID)
@@ -39,14 +39,14 @@ struct ArchiveRunPlanner: Sendable {
     private var shards = RetryQueue<ShardID>(limit: PlannerLimits.nightShardsInFlightMax)
     private var records = RetryQueue<Record>(limit: PlannerLimits.proposalsInFlightMax)
     /// The shards that have finished erasing cases past their retention period in the current
-    /// nightly run.
+    /// archive run.
     private var erased: Table<ShardID, Bool> = Table()
     private var erasures = RetryQueue<ShardID>(limit: 1)
     private var eraseRestTicks = 0
 
     init(epoch: Epoch) { self.epoch = epoch }
 
-    /// Starts the remaining steps of the nightly job, based on the local state in `view`. `now` is
+    /// Starts the remaining steps of the archive run, based on the local state in `view`. `now` is
     /// the node's current time, which may go backwards.
     mutating func tick(
         now: Timestamp,
@@ -141,7 +141,7 @@ struct ArchiveRunPlanner: Sendable {
         _ = answer == .applied ? records.finish(attempt) : records.fail(attempt)
     }
 
-    /// Resets the planner's progress when the current nightly run changes.
+    /// Resets the planner's progress when the current archive run changes.
     private mutating func adopt(_ running: NightRecord?) {
         guard night?.number != running?.number else { return }
         night = running.map { ($0.number, $0.boundary) }

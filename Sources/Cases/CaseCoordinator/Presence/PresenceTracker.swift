@@ -147,7 +147,7 @@ package struct PresenceTracker: Sendable {
         return typedAt + times.quiet > time(of: person, now)
     }
 
-    /// Returns all absent users who may own cases.
+    /// Returns all absent users who may be assigned cases.
     package func absences(_ state: SystemState, at now: Timestamp) -> Absences {
         Absences(
             people: state.assignees.compactMap { entry in

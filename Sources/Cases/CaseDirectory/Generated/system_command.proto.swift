@@ -139,7 +139,7 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     /// Adds or replaces a user. If a previously removed user is added again, every shard
     /// is notified.
     case putUser(UserRecord)
-    /// Removes a user and its tokens. Every shard is notified if the user could own cases.
+    /// Removes a user and its tokens. Every shard is notified if the user could be assigned cases.
     case removeUser(UserID)
     /// Sets whether an agent accepts new cases.
     case setPresence(UserID, Presence)
@@ -150,20 +150,20 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     /// Starts a session in the web UI. If a one-time sign-in token was used, that token becomes
     /// invalid.
     case beginSession(NewToken)
-    /// Ends the session with this ID. The assignee's other tokens stay valid.
+    /// Ends the session with this ID. The user's other tokens stay valid.
     case endSession(UserID, String)
     /// A leader of the system group becomes the coordinator.
     case beginEpoch(Epoch)
     /// Increases the cluster's incarnation number after a restore from a backup, so that commands
     /// from all earlier coordinators are refused.
     case beginIncarnation(UInt64)
-    /// The coordinator starts the nightly run with this number. The run's cutoff time (`boundary`)
+    /// The coordinator starts the archive run with this number. The run's cutoff time (`boundary`)
     /// must not be in the future.
     case planNight(number: UInt64, boundary: Timestamp, epoch: Epoch)
     /// The coordinator reports that a shard has archived the cases that were closed before the
-    /// nightly run's cutoff time.
+    /// archive run's cutoff time.
     case nightShardDone(number: UInt64, shard: ShardID, epoch: Epoch)
-    /// The coordinator reports that all shards have finished the nightly run.
+    /// The coordinator reports that all shards have finished the archive run.
     case nightFinished(number: UInt64, epoch: Epoch)
     /// The coordinator reports that a shard now knows that a user was removed from the
     /// directory or added again.
@@ -189,7 +189,7 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     /// The coordinator reports the progress or result of a drill, which is a test restore of the
     /// backup.
     case reportDrill(BackupDrill)
-    /// Turns restored data into the state of a new cluster. Mail and timers stay paused until an
+    /// Turns restored data into the state of a new cluster. Email and timers stay paused until an
     /// admin opens that cluster. This command is applied offline and never goes through Raft.
     case restore(Restoration, clusterID: [UInt8], members: [Member], keepsTokens: Bool)
     case openCluster(sendsWaiting: Bool)
@@ -977,7 +977,7 @@ package struct NewToken: Hashable, Sendable, ProtoMessage {
     package var id: String
     /// SHA-256 of the secret.
     package var secretHash: SHA256Digest
-    /// The token's assignee; must be in the directory.
+    /// The token's user; must be in the directory.
     package var user: UserID
     /// The expiry time. Nil if the token never expires.
     package var expiresAt: Timestamp?

@@ -635,7 +635,7 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage {
     /// The display name. May be empty.
     package var title: String
     package var team: TeamID
-    /// The mail addresses, phone numbers and chat widgets routed to this queue, in `ContactURI`
+    /// The email addresses, phone numbers and chat widgets routed to this queue, in `ContactURI`
     /// format. Sorted and unique.
     package var recipients: [String]
     /// The skills that an agent needs for this queue's cases. Sorted and unique.
@@ -649,7 +649,7 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage {
     package var acceptTimeout: TimeSpan
     /// If true, a case stays open after its assignee's reply instead of becoming pending.
     package var keepsOpen: Bool
-    /// The signature appended to each mailed reply. It may have several lines.
+    /// The signature appended to each emailed reply. It may have several lines.
     package var signature: String
     /// The rules in which the queue differs from the company. Read them with `SystemState.rules(of:)`.
     package var overrides: RuleOverrides
@@ -949,7 +949,7 @@ package struct UserRecord: Hashable, Sendable, ProtoMessage {
     package var teams: [TeamID]
     /// The queues of an AI agent, sorted and unique. Empty for other roles.
     package var queues: [QueueID]
-    /// A requester's verified mail addresses and phone numbers in `ContactURI` format, sorted and
+    /// A requester's verified email addresses and phone numbers in `ContactURI` format, sorted and
     /// unique. Empty for other roles.
     package var contacts: [String]
     /// The skills of an agent, supervisor or AI agent. Sorted and unique.
@@ -1237,7 +1237,7 @@ package struct AssigneeNotice: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// The progress of one nightly archiving run.
+/// The progress of one archive run.
 ///
 /// Invariants: run numbers are consecutive, `boundary` increases with each run, and only the last
 /// run may be unfinished.
@@ -1330,7 +1330,7 @@ package struct Verification: Hashable, Sendable, ProtoMessage {
 
 /// One comparison of the replicas of all groups.
 package struct VerificationRun: Hashable, Sendable, ProtoMessage {
-    /// The value of `Verification.requests`, and the last finished nightly run, when it began.
+    /// The value of `Verification.requests`, and the last finished archive run, when it began.
     package var request: UInt64
     package var night: UInt64
     /// The number of file parts that it has repaired.
@@ -1711,14 +1711,14 @@ package enum SystemRefusal: Hashable, Sendable, ProtoMessage {
     case keyReused
     /// The sender is a coordinator of an older epoch and must stop coordinating.
     case staleEpoch(current: Epoch)
-    /// The nightly run's cutoff time is still in the future. Plan the run again at that time.
+    /// The archive run's cutoff time is still in the future. Plan the run again at that time.
     case notDue(boundary: Timestamp)
-    /// The command has the wrong number for the next nightly run. Read the latest run's record and
+    /// The command has the wrong number for the next archive run. Read the latest run's record and
     /// plan again.
     case wrongNight(expected: UInt64)
-    /// The previous nightly run is unfinished. Finish it first.
+    /// The previous archive run is unfinished. Finish it first.
     case nightRunning(number: UInt64)
-    /// Some shards have not finished the nightly run. Finish those shards first.
+    /// Some shards have not finished the archive run. Finish those shards first.
     case nightIncomplete(shardsMissing: UInt32)
     /// The article has changed since the caller read it. Read it again before retrying.
     case articleChanged(current: UInt64)
@@ -1977,7 +1977,7 @@ package struct SettingValues: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A connected mailbox. Its mail goes to the queue that lists its address as a recipient. See
+/// A connected mailbox. Its email goes to the queue that lists its address as a recipient. See
 /// `v1.Mailbox` for the fields.
 package struct MailboxRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
@@ -2162,13 +2162,13 @@ package struct MailboxRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
         get { box.value.plusAddressing }
         _modify { Box.makeUnique(&box); yield &box.value.plusAddressing }
     }
-    /// A recent time at which all mail in the inbox had been imported. It is updated a few times a
+    /// A recent time at which all email in the inbox had been imported. It is updated a few times a
     /// day.
     package var emptiedAt: Timestamp {
         get { box.value.emptiedAt }
         _modify { Box.makeUnique(&box); yield &box.value.emptiedAt }
     }
-    /// True after a restore from backup, until the mail that arrived since `emptied_at` has been
+    /// True after a restore from backup, until the email that arrived since `emptied_at` has been
     /// imported again.
     package var needsRereading: Bool {
         get { box.value.needsRereading }
@@ -2517,7 +2517,7 @@ package struct Restoration: Hashable, Sendable, ProtoMessage {
     package var latest: Timestamp
     package var isReadOnly: Bool
     package var openedAt: Timestamp?
-    /// True if the admin chose to send the mails that were still unsent in the restored data.
+    /// True if the admin chose to send the emails that were still unsent in the restored data.
     package var sendsWaiting: Bool
 
     package init(

@@ -65,7 +65,7 @@ package struct Question: Equatable, Sendable {
         self.init(kept.joined(separator: "\n"))
     }
 
-    /// Intake has removed most quoted mails already. This also serves texts that were pasted.
+    /// Intake has removed most quoted emails already. This also serves texts that were pasted.
     private static func endsOwnWords(_ line: Substring) -> Bool {
         let words = line.lowercased().split { !$0.isLetter }.joined(separator: " ")
         return line == "--" || closings.contains(words) || words == "original message"

@@ -6,7 +6,7 @@ package enum FieldName {
     package static let requester = "requester"
     /// The requester's name, as they give it.
     package static let requesterName = "requester.name"
-    /// The requester's mail address for replies.
+    /// The requester's email address for replies.
     package static let requesterEmail = "requester.address"
     /// The requester's phone number.
     package static let requesterPhone = "requester.phone"

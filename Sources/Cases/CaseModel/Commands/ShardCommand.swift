@@ -13,7 +13,7 @@ extension IdempotencyScope {
     package static let channelPrefix = "channel:"
 
     /// True if the user is an intake channel, such as `channel:email`. The idempotency key is
-    /// then the ID of an incoming mail, chat or call.
+    /// then the ID of an incoming email, chat or call.
     package var isContact: Bool { user.rawValue.hasPrefix(Self.channelPrefix) }
 
     /// The SHA-256 hash of `user`, `method` and `key`, each prefixed with its length. It

@@ -9,7 +9,7 @@ package struct ShardContext: Hashable, Sendable {
     /// True if the prospective assignee (`CaseCommand.candidate`) was removed from the directory. The
     /// command may have been validated before that removal.
     package var candidateIsRemoved: Bool
-    /// The shard's copy of each queue's service levels and team.
+    /// The shard's copy of each queue's SLAs and team.
     package var service: [QueueID: QueueService]
     /// The effects of a `redact` command, which depend on the case's history.
     package var redaction: EntryRedaction?

@@ -1,6 +1,6 @@
 import Primitives
 
-/// Builds canonical ASCII URIs for mail addresses, phone numbers, chat widgets and visitors.
+/// Builds canonical ASCII URIs for email addresses, phone numbers, chat widgets and visitors.
 ///
 /// Only ASCII letters are lowercased; non-ASCII bytes are percent-encoded (RFC 6068). Unicode
 /// tables vary between runtime versions, and all nodes must produce the same URI for a sender.
@@ -43,7 +43,7 @@ package enum ContactURI {
     /// Returns a URI such as `widget:shop-front` for the widget in which a chat was opened.
     package static func widget(_ id: String) -> String? { opaque("widget:", id) }
 
-    /// Returns the canonical URI for a bare mail address, a phone number, or a `mailto:`, `tel:`,
+    /// Returns the canonical URI for a bare email address, a phone number, or a `mailto:`, `tel:`,
     /// `widget:` or `visitor:` URI. Returns nil for other text.
     package static func normalized(_ text: String, countryCode: String? = nil) -> String? {
         if let rest = stripped("mailto:", text) { return mail(unpercented(rest) ?? rest) }
@@ -52,7 +52,7 @@ package enum ContactURI {
         return mail(text) ?? phone(text, countryCode: countryCode)
     }
 
-    /// Returns the mail address in a `mailto:` URI, or nil for any other scheme.
+    /// Returns the email address in a `mailto:` URI, or nil for any other scheme.
     package static func address(in uri: String) -> String? {
         stripped("mailto:", uri).map { unpercented($0) ?? $0 }
     }
@@ -67,13 +67,13 @@ package enum ContactURI {
     }
 
     /// Returns the name under which a user counts toward limits. All plus addresses of one
-    /// mailbox share it, because they cost their assignee nothing.
+    /// mailbox share it, because they cost their holder nothing.
     package static func quotaName(_ user: String) -> String {
         withoutTag(user) ?? user
     }
 
-    /// Returns the URI of a recipient. Depending on the channel, `text` is a mail address, a phone
-    /// number or a widget name.
+    /// Returns the URI of a recipient. Depending on the channel, `text` is an email address, a
+    /// phone number or a widget name.
     package static func recipient(_ text: String, on channel: CaseChannel) -> String? {
         switch channel {
         case .email: mail(stripped("mailto:", text).map { unpercented($0) ?? $0 } ?? text)

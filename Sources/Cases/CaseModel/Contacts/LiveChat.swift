@@ -1,6 +1,6 @@
 import Primitives
 
-// A chat is a case whose lines are ordinary comments. A reply writes no delivery, but sets a timer.
+// A chat is a case whose lines are replies. An agent's line writes no delivery, but sets a timer.
 // When that fires, all replies that the visitor has not seen leave as one email.
 
 extension LiveChatRecord {
@@ -134,10 +134,10 @@ extension CommandContext {
         }
         guard let address = update.requesterEmail else { return }
         guard ContactURI.mail(address) != nil else {
-            throw .invalid(field: FieldName.requesterEmail, reason: "not a mail address")
+            throw .invalid(field: FieldName.requesterEmail, reason: "is not an email address")
         }
         // The link in an email opens the case for as long as its customer stays. With a second
-        // address, the assignee of one would read what the assignee of the other writes.
+        // address, the holder of one would read what the holder of the other writes.
         let old = record.requester.email
         guard old.isEmpty || old.hasSameBytes(as: address) else {
             throw .invalid(field: FieldName.requesterEmail, reason: "only staff can change it")

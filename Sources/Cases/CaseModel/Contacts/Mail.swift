@@ -1,7 +1,7 @@
 import Primitives
 
 extension MailContext {
-    /// Builds the metadata of the outgoing mail for a history entry.
+    /// Builds the metadata of the outgoing email for a history entry.
     func interaction(
         to address: String,
         copies: [NamedValue] = [],
@@ -19,7 +19,7 @@ extension MailContext {
     }
 }
 
-/// The Message-ID of an outgoing mail. It consists of the case ID, the history entry's number, the
+/// The Message-ID of an outgoing email. It consists of the case ID, the history entry's number, the
 /// cluster's incarnation number and an unguessable signature (`mark`).
 ///
 /// The signature is an HMAC with the cluster's secret, so verifying it needs no stored state. The
@@ -30,11 +30,11 @@ package struct OutboundMessageID: Hashable, Sendable {
     private static let markDigits = 20
 
     package let caseID: CaseID
-    /// The number of the history entry that was mailed. A Message-ID with entry 0 stands for the
-    /// case's whole mail thread, and every mail of the case references it.
+    /// The number of the history entry that was emailed. A Message-ID with entry 0 stands for the
+    /// case's whole email thread, and every email of the case references it.
     package let entry: UInt64
-    /// 0 for the mail to the customer, otherwise the 1-based index in `Interaction.allCopies`. If
-    /// the mail bounces, this number shows which recipient did not get it.
+    /// 0 for the email to the customer, otherwise the 1-based index in `Interaction.allCopies`. If
+    /// the email bounces, this number shows which recipient did not get it.
     package var copy: UInt32
     /// The cluster's incarnation number when the history entry was written. The number changes when
     /// the cluster is restored from a backup.
@@ -81,7 +81,7 @@ package struct OutboundMessageID: Hashable, Sendable {
     private static let localPartBytesMax = 64
 
     /// Returns a bounce address such as `support+ID@example.com`, where ID is the Message-ID up to
-    /// the `@`. The address alone then identifies the mail that bounced. Returns `address`
+    /// the `@`. The address alone then identifies the email that bounced. Returns `address`
     /// unchanged if the result would be too long.
     package static func returnAddress(_ address: String, messageID: String) -> String {
         guard let at = address.lastIndex(of: "@") else { return address }
@@ -103,7 +103,7 @@ package struct OutboundMessageID: Hashable, Sendable {
     package var isSigned: Bool { !mark.isEmpty }
 
     /// Whether the signature is valid, which proves that a sender who quotes this ID received our
-    /// mail.
+    /// email.
     package func isGenuine(secret: [UInt8]) -> Bool {
         !secret.isEmpty && mark == Self.mark(of: name, secret)
     }
@@ -133,12 +133,12 @@ extension CaseMessage {
 }
 
 extension CaseEvent {
-    /// True for a comment that the customer can read.
+    /// True for a reply that the customer can read.
     var isPublicText: Bool {
         if case .commentAdded(_, byThirdParty: false) = self { true } else { false }
     }
 
-    /// The text and metadata of the mail that this event sends, or nil if it sends none.
+    /// The text and metadata of the email that this event sends, or nil if it sends none.
     package var outgoingMail: (text: String, mail: Interaction)? {
         // The text of this email is in the replies before it.
         if case .repliesUnseen(_, let mail?) = self { return ("", mail) }
@@ -151,16 +151,16 @@ extension CaseEvent {
 }
 
 extension CaseRecord {
-    /// The mail address for replies to the customer, or nil if none is known. Replies are sent by
-    /// mail even if the case began as a call or chat.
+    /// The email address for replies to the customer, or nil if none is known. Replies are sent by
+    /// email even if the case began as a call or chat.
     package var mailAddress: String? {
         let wanted = channelInfo.first { $0.name == Self.replyTo }?.value
         let address = wanted ?? requester.email
         return ContactURI.mail(address) != nil ? address : nil
     }
 
-    /// Whether a reply can reach the customer: by mail, in a live chat or on their page. False for
-    /// a caller or former visitor without a known mail address. True for a requester with only a
+    /// Whether a reply can reach the customer: by email, in a live chat or on their page. False for
+    /// a caller or former visitor without a known email address. True for a requester with only a
     /// name, or who writes through an integration, because the case's creator is assumed to know how
     /// to reach them.
     package var reachesCustomer: Bool {
@@ -171,12 +171,12 @@ extension CaseRecord {
         return !isStranger || mailAddress != nil || isLiveChat || isRelayed
     }
 
-    /// The `channelInfo` key for the first mail's Reply-To address, if it differs from the
+    /// The `channelInfo` key for the first email's Reply-To address, if it differs from the
     /// sender's.
     package static let replyTo = "answers-to"
 
-    /// Whether the undelivered mail was a reply that the customer still needs. False for automatic
-    /// mail, mail to an outdated address, and mail sent before the case's solution was proposed.
+    /// Whether the undelivered email was a reply that the customer still needs. False for automatic
+    /// email, email to an outdated address, and email sent before the case's solution was proposed.
     func misses(_ report: DeliveryReport) -> Bool {
         let isCurrent = report.isAwaited || report.recipient == mailAddress
         return report.isAnswer && isCurrent && report.entry > solutionAfter

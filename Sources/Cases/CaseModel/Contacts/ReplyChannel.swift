@@ -1,7 +1,7 @@
 import Primitives
 
 // Email and chat meet the rules at two points. Both are received as a `CaseMessage` in a `create`
-// or `comment`, and both are sent through `ReplyChannel`. No transition names a channel.
+// or `reply`, and both are sent through `ReplyChannel`. No transition names a channel.
 
 /// The way by which a public message from the help desk reaches the customer.
 enum ReplyChannel {

@@ -1,6 +1,6 @@
 import Primitives
 
-/// Manages the mail addresses, other than the customer's, that write to a case.
+/// Manages the email addresses, other than the customer's, that write to a case.
 extension CaseRecord {
     /// Returns how staff have classified `address` on this case.
     package func kind(ofSender address: String) -> SenderKind {
@@ -9,18 +9,18 @@ extension CaseRecord {
 
     func check(_ sender: Sender) throws(CaseRefusal) {
         guard ContactURI.mail(sender.email) != nil else {
-            throw .invalid(field: "address", reason: "not a mail address")
+            throw .invalid(field: "email", reason: "is not an email address")
         }
         let before = kind(ofSender: sender.email)
         guard sender.kind == .other || !sender.email.isSameAddress(as: requester.email) else {
-            throw .invalid(field: "address", reason: "is the customer's own")
+            throw .invalid(field: "email", reason: "is the customer's own")
         }
         guard before != .other || senders.count < CaseLimits.sendersMax else {
             throw .tooLong(field: "senders", limit: UInt32(CaseLimits.sendersMax))
         }
         let others = cc.count { !$0.isSameAddress(as: sender.email) }
         guard sender.kind != .participant || others < CaseLimits.copiesMax else {
-            throw .tooLong(field: "copies", limit: UInt32(CaseLimits.copiesMax))
+            throw .tooLong(field: "cc", limit: UInt32(CaseLimits.copiesMax))
         }
     }
 
@@ -40,7 +40,7 @@ extension CaseRecord {
     }
 
     /// Returns the requester for a new case split off from `message`. The sender's address is
-    /// trusted only for mail that is not forged.
+    /// trusted only for email that is not forged.
     fileprivate func author(of message: CaseMessage) -> Requester {
         func info(_ name: String) -> String? {
             message.interaction?.info.first { $0.name == name }?.value
@@ -49,7 +49,7 @@ extension CaseRecord {
             return message.isUnverified ? requester.asClaimed : requesterOfNewCase
         }
         let isBelieved = message.interaction.map { $0.channel == .email && !$0.isForged } ?? false
-        // If a web form or mailing group relayed the mail, use the address of the original author.
+        // If a web form or mailing group relayed the email, use the address of the original author.
         let address = info("through") == nil ? message.from : info("from") ?? message.from
         if isBelieved, info("through") == nil, kind(ofSender: address) == .customer {
             return requesterOfNewCase
@@ -62,8 +62,8 @@ extension CaseRecord {
         )
     }
 
-    /// Sets the case's Cc list from a mail. An address that staff marked as a participant stays on
-    /// the list even if a customer's mail omits it. Only staff can remove such an address.
+    /// Sets the case's Cc list from an email. An address that staff marked as a participant stays
+    /// on the list even if a customer's email omits it. Only staff can remove such an address.
     mutating func setCopies(_ addresses: [String], byStaff: Bool) {
         cc = addresses
         guard !senders.isEmpty else { return }

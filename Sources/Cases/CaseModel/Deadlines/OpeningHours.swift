@@ -13,7 +13,7 @@ extension OpeningHours {
         return fit ? nil : "an opening is no stretch of a day"
     }
 
-    /// Adds `span` to `start`, counting only opening hours. Returns `.distantFuture` if the result
+    /// Adds `span` to `start`, counting only business hours. Returns `.distantFuture` if the result
     /// is years away.
     package func adding(_ span: TimeSpan, to start: Timestamp) -> Timestamp {
         guard !week.isEmpty else { return start + span }
@@ -38,8 +38,8 @@ extension OpeningHours {
     }
 
     /// Returns `start` plus `span`, skipping closed times. Each 24 hours of `span` advances one
-    /// working day. The remainder elapses only during opening hours. The result is always within
-    /// opening hours.
+    /// working day. The remainder elapses only during business hours. The result is always within
+    /// business hours.
     package func addingDays(of span: TimeSpan, to start: Timestamp) -> Timestamp {
         guard !week.isEmpty else { return start + span }
         let local = start.rawValue + ahead(at: start.rawValue)
@@ -76,7 +76,7 @@ extension OpeningHours {
         holidays.contains(number) ? [] : week[Int(((number + 3) % 7 + 7) % 7)].openings
     }
 
-    /// Returns the time between two instants, counting only opening hours.
+    /// Returns the time between two instants, counting only business hours.
     package func time(from start: Timestamp, to end: Timestamp) -> TimeSpan {
         guard !week.isEmpty else { return end - start }
         var sum: Int64 = 0

@@ -27,7 +27,7 @@ extension CaseCommand {
     ///   - record: the case.
     ///   - scheduler: the salt and origin of the command that scheduled the reply.
     ///   - incarnation: the cluster's present incarnation, for the Message-ID.
-    /// - Returns: a comment or a solution, which also ends the schedule.
+    /// - Returns: a reply or a solution, which also ends the schedule.
     package func reply(
         scheduled message: ScheduledMessage,
         on record: CaseRecord,
@@ -71,7 +71,7 @@ extension CaseCommand {
 }
 
 extension CommandContext {
-    /// Returns the content of a `scheduleReply`. Refuses a reply that could not be sent now.
+    /// Returns the content of a `sendLater`. Refuses a reply that could not be sent now.
     func scheduled(
         _ text: String,
         for sendAt: Timestamp,

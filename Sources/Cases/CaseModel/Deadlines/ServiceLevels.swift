@@ -1,7 +1,7 @@
 import Primitives
 
 extension QueueService {
-    /// Returns the service level's time limit for a priority, or nil if none is configured.
+    /// Returns the SLA's time limit for a priority, or nil if none is configured.
     package func time(for target: SLAMetric, _ priority: Priority) -> TimeSpan? {
         let fitting = levels.filter { $0.metric == target }
         let level =
@@ -11,11 +11,11 @@ extension QueueService {
 }
 
 extension ServiceClock {
-    /// The stage that this service-level clock enters next: `near` (deadline approaching) or `late`
+    /// The stage that this SLA clock enters next: `near` (deadline approaching) or `late`
     /// (deadline missed).
     var nextStage: Stage { stage == .running && nearAt < dueAt ? .near : .late }
 
-    /// The time at which this service-level clock reaches `nextStage`. Nil if the clock is paused
+    /// The time at which this SLA clock reaches `nextStage`. Nil if the clock is paused
     /// or its deadline is already missed.
     package var nextAt: Timestamp? {
         let at = nextStage == .near ? nearAt : dueAt
@@ -29,7 +29,7 @@ extension ServiceClock.Stage: Comparable {
 }
 
 extension CaseRecord {
-    /// Returns the service-level clock for `goal`. Nil if the customer is not waiting or no service
+    /// Returns the SLA clock for `goal`. Nil if the customer is not waiting or no service
     /// level applies.
     package func clock(_ goal: ServiceGoal) -> ServiceClock? {
         switch goal {
@@ -38,14 +38,14 @@ extension CaseRecord {
         }
     }
 
-    /// Returns the service-level deadline for `goal`. Nil while the countdown is paused or the case
+    /// Returns the SLA deadline for `goal`. Nil while the countdown is paused or the case
     /// is deleted.
     package func slaDueAt(_ goal: ServiceGoal) -> Timestamp? {
         guard status != .deleted else { return nil }
         return clock(goal).flatMap { $0.dueAt == .distantFuture ? nil : $0.dueAt }
     }
 
-    /// The earliest service-level deadline.
+    /// The earliest SLA deadline.
     package var slaDueAt: Timestamp? {
         guard let answer = slaDueAt(.answer) else { return slaDueAt(.solution) }
         return min(answer, slaDueAt(.solution) ?? answer)
@@ -58,7 +58,7 @@ extension CaseRecord {
         return slaDueAt ?? standInDueAt
     }
 
-    /// Advances the service-level deadline for `goal` by one stage: first to near, then to missed.
+    /// Advances the SLA deadline for `goal` by one stage: first to near, then to missed.
     mutating func mark(_ goal: ServiceGoal) {
         guard let stage = clock(goal)?.nextStage else { return }
         switch goal {
@@ -75,7 +75,7 @@ extension CaseRecord {
         return record
     }
 
-    /// Recomputes the service-level clocks. New service levels and opening hours take effect at a
+    /// Recomputes the SLA clocks. New SLAs and business hours take effect at a
     /// case's next change.
     mutating func setClocks(_ service: QueueService?, at: Timestamp) {
         standInDueAt = nil

@@ -16,7 +16,7 @@ package struct CaseTimer: Hashable, Sendable {
         case solution = 5
         /// Alerts supervisors to an urgent case.
         case urgent = 6
-        /// Erases a case whose time in the bin has expired.
+        /// Erases a case whose time in the trash has expired.
         case erase = 7
         /// Removes the customer's names from the change feed after the case has been erased.
         case forget = 8
@@ -66,7 +66,7 @@ package struct CaseTimer: Hashable, Sendable {
         case .answer: .sla(.answer)
         case .solution: .sla(.solution)
         case .urgent: .supervisorAlert(.urgent)
-        case .erase: .erase(reason: "It has been in the bin for 30 days.")
+        case .erase: .erase(reason: "It has been in the trash for 30 days.")
         case .forget, .settle: nil
         case .remind: .remind
         case .call: .reportCall(CallReport(event: .timeout, at: sweep))

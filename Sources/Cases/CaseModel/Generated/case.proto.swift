@@ -26,14 +26,14 @@ package enum ServiceGoal: UInt8, ProtoEnumeration {
 /// Invariants:
 /// - The case has an assignee if `status.hasAssignee`, and none while it is new or escalated. An ended
 ///   case keeps its last assignee for the statistics.
-/// - `dueAt` is set only while one of the following three timers runs.
-/// - A case that is resolved or waits for the customer has a timer once all its mail is delivered.
+/// - `nextTimerAt` is set only while one of the following three timers runs.
+/// - A case that is resolved or waits for the customer has a timer once all its email is delivered.
 ///   The timer closes the case or ends the wait.
 /// - An open or pending case of an AI agent has a timer that gives it to people, except in a call.
 /// - A parked case has a timer that resumes the case or ends the wait.
 /// - A case that is ringing at its assignee has a timer that declines the offer.
 /// - `version` counts accepted commands.
-/// - Moving the case to the bin preserves its state.
+/// - Moving the case to the trash preserves its state.
 package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var id: CaseID
@@ -617,7 +617,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.version }
     }
     /// The version after the last significant change. A command that expects an older version is
-    /// refused. Bookkeeping, such as recording a mail delivery, is not significant.
+    /// refused. Bookkeeping, such as recording an email delivery, is not significant.
     package var changeVersion: UInt64 {
         get { box.value.changeVersion }
         _modify { Box.makeUnique(&box); yield &box.value.changeVersion }
@@ -766,13 +766,13 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.lastWordAt }
         _modify { Box.makeUnique(&box); yield &box.value.lastWordAt }
     }
-    /// The number of staff replies whose mail has not been delivered yet.
+    /// The number of staff replies whose email has not been delivered yet.
     package var undelivered: UInt32 {
         get { box.value.undelivered }
         _modify { Box.makeUnique(&box); yield &box.value.undelivered }
     }
     /// The number of the last history entry before the current solution, or 0 if there is no solution.
-    /// Whenever a message with a higher entry number is delivered by mail, the customer's time to
+    /// Whenever a message with a higher entry number is delivered by email, the customer's time to
     /// reply starts again.
     package var solutionAfter: UInt64 {
         get { box.value.solutionAfter }
@@ -886,8 +886,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.satisfactionRating }
         _modify { Box.makeUnique(&box); yield &box.value.satisfactionRating }
     }
-    /// True if the case was reopened, or got another customer, after `survey`. That rating counts until
-    /// it is replaced, but the customer no longer sees it, and is asked again.
+    /// True if the case was reopened, or got another customer, after `satisfactionRating`. That rating
+    /// counts until it is replaced, but the customer no longer sees it, and is asked again.
     package var isRatingOutdated: Bool {
         get { box.value.isRatingOutdated }
         _modify { Box.makeUnique(&box); yield &box.value.isRatingOutdated }
@@ -914,17 +914,18 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.workedOnSince }
         _modify { Box.makeUnique(&box); yield &box.value.workedOnSince }
     }
-    /// The total length of earlier periods of work. Only the opening hours of the case's queues count.
+    /// The total length of earlier periods of work. Only the business hours of the case's queues
+    /// count.
     package var workTime: TimeSpan {
         get { box.value.workTime }
         _modify { Box.makeUnique(&box); yield &box.value.workTime }
     }
-    /// The service-level clock for the next reply.
+    /// The SLA clock for the next reply.
     package var answerClock: ServiceClock? {
         get { box.value.answerClock }
         _modify { Box.makeUnique(&box); yield &box.value.answerClock }
     }
-    /// The service-level clock for the solution.
+    /// The SLA clock for the solution.
     package var solutionClock: ServiceClock? {
         get { box.value.solutionClock }
         _modify { Box.makeUnique(&box); yield &box.value.solutionClock }
@@ -935,7 +936,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.draftEntry }
         _modify { Box.makeUnique(&box); yield &box.value.draftEntry }
     }
-    /// Set while the case is in the bin. A deleted case without this field has been erased.
+    /// Set while the case is in the trash. A deleted case without this field has been erased.
     package var deletion: Deletion? {
         get { box.value.deletion }
         _modify { Box.makeUnique(&box); yield &box.value.deletion }
@@ -945,7 +946,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.isWithdrawn }
         _modify { Box.makeUnique(&box); yield &box.value.isWithdrawn }
     }
-    /// The CC addresses for replies: the other recipients of the customer's last mail, with any later
+    /// The CC addresses for replies: the other recipients of the customer's last email, with any later
     /// changes by staff.
     package var cc: [String] {
         get { box.value.cc }
@@ -969,8 +970,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.moved }
         _modify { Box.makeUnique(&box); yield &box.value.moved }
     }
-    /// The mail senders that staff have classified, for example as the customer or as a machine. There
-    /// is one entry per address.
+    /// The email senders that staff have classified, for example as the customer or as a machine.
+    /// There is one entry per address.
     package var senders: [Sender] {
         get { box.value.senders }
         _modify { Box.makeUnique(&box); yield &box.value.senders }
@@ -1402,7 +1403,7 @@ package struct Milestone: Hashable, Sendable, ProtoMessage {
         /// `value` is the rating.
         case rated = 7
         case thanked = 8
-        /// For these three service-level targets, `value` is 1 if the target was met.
+        /// For these three SLA targets, `value` is 1 if the target was met.
         case firstResponseTarget = 9
         case nextResponseTarget = 10
         case resolutionTarget = 11
@@ -2111,7 +2112,7 @@ package enum PendingReason: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Records the move of a case to the bin.
+/// Records the move of a case to the trash.
 package struct Deletion: Hashable, Sendable, ProtoMessage {
     /// The status that the case gets back when it is restored.
     package var from: CaseStatus
@@ -2140,7 +2141,7 @@ package struct Deletion: Hashable, Sendable, ProtoMessage {
 package struct LastMessageRecord: Hashable, Sendable, ProtoMessage {
     /// The start of the message, as one line. Markdown keeps its line breaks, which are markup.
     package var text: String
-    /// The author's user ID. For a third party's mail, this is the plain mail address. For staff
+    /// The author's user ID. For a third party's email, this is the plain email address. For staff
     /// in a chat, it is their chat name. Empty if staff entered the message on the customer's behalf.
     package var from: UserID
     /// True if the message counts as coming from the customer rather than from staff.
@@ -2197,7 +2198,7 @@ package struct NoReplyWait: Hashable, Sendable, ProtoMessage {
     /// The time at which the reminder is due.
     package var remindAt: Timestamp?
     /// The Message-ID domain of the last message to the customer. Empty if that message was not sent
-    /// by mail.
+    /// by email.
     package var mailDomain: String
 
     package init(
@@ -2269,8 +2270,8 @@ package struct SupervisorAlertRecord: Hashable, Sendable, ProtoMessage {
 }
 
 /// The state of a case before it was moved to another queue. The agent who moved the case can still
-/// see it and undo the move for `CaseLimits.takeBackTime`, unless work on it has started in the new
-/// queue.
+/// see it and undo the move for `CaseLimits.undoTransferWindow`, unless work on it has started in
+/// the new queue.
 package struct QueueMove: Hashable, Sendable, ProtoMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var by: UserID
@@ -2482,7 +2483,7 @@ package struct QueueMove: Hashable, Sendable, ProtoMessage, CustomReflectable {
     package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 }
 
-/// Tracks a service-level deadline. The clock is paused while staff cannot act on the case.
+/// Tracks an SLA deadline. The clock is paused while staff cannot act on the case.
 package struct ServiceClock: Hashable, Sendable, ProtoMessage {
     /// The latest warning recorded on the case for this deadline.
     package enum Stage: UInt8, ProtoEnumeration {
@@ -2533,13 +2534,13 @@ package struct ServiceClock: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A service-level target and its time limit.
+/// An SLA target and its time limit.
 package struct ServiceLevel: Hashable, Sendable, ProtoMessage {
     package var metric: SLAMetric
     /// The priority that this level applies to. Nil applies to all priorities without a level of their
     /// own.
     package var priority: Priority?
-    /// The time limit. Only the queue's opening hours count.
+    /// The time limit. Only the queue's business hours count.
     package var within: TimeSpan
 
     package init(
@@ -2565,11 +2566,11 @@ package struct ServiceLevel: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A queue's service levels and opening hours.
+/// A queue's SLAs and business hours.
 package struct QueueService: Hashable, Sendable, ProtoMessage {
     /// At most one level for each combination of metric and priority.
     package var levels: [ServiceLevel]
-    /// Only these hours count towards a service-level deadline.
+    /// Only these hours count towards an SLA deadline.
     package var hours: OpeningHours
     /// If true, supervisors are alerted when a case misses a deadline.
     package var alertWhenOverdue: Bool
@@ -2627,7 +2628,7 @@ package struct QueueService: Hashable, Sendable, ProtoMessage {
 package struct NoReplyRule: Hashable, Sendable, ProtoMessage {
     /// The delay between asking the customer a question and sending the only reminder. Nil disables
     /// the reminder. The delay counts working time: for example, 26 hours means one working day plus
-    /// two opening hours.
+    /// two business hours.
     package var remindsAfter: TimeSpan?
     /// The text of the reminder. Empty selects the default text.
     package var reminder: String

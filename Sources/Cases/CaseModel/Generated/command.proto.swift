@@ -380,7 +380,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         get { box.value.escalationQueue }
         _modify { Box.makeUnique(&box); yield &box.value.escalationQueue }
     }
-    /// The data needed to send public messages by mail. Nil if the cluster sends no mail.
+    /// The data needed to send public messages by email. Nil if the cluster sends no email.
     package var mail: MailContext? {
         get { box.value.mail }
         _modify { Box.makeUnique(&box); yield &box.value.mail }
@@ -390,7 +390,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         get { box.value.assignment }
         _modify { Box.makeUnique(&box); yield &box.value.assignment }
     }
-    /// Changes to the CC list, for a public message that is sent by mail.
+    /// Changes to the CC list, for a public message that is sent by email.
     package var copies: CopyChoice {
         get { box.value.copies }
         _modify { Box.makeUnique(&box); yield &box.value.copies }
@@ -401,9 +401,9 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         get { box.value.clusterVersion }
         _modify { Box.makeUnique(&box); yield &box.value.clusterVersion }
     }
-    /// Set when an incoming mail, chat or call creates the case. The shard then atomically creates the
-    /// case and stores its ID under the message's deduplication key. If that key already exists, the
-    /// result is the same as for `ShardCommand.claim`.
+    /// Set when an incoming email, chat or call creates the case. The shard then atomically creates
+    /// the case and stores its ID under the message's deduplication key. If that key already exists,
+    /// the result is the same as for `ShardCommand.claim`.
     package var claim: ContactClaim? {
         get { box.value.claim }
         _modify { Box.makeUnique(&box); yield &box.value.claim }
@@ -414,7 +414,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         get { box.value.attachments }
         _modify { Box.makeUnique(&box); yield &box.value.attachments }
     }
-    /// If true, the assignee's public comment makes the case pending, unless its queue keeps cases open.
+    /// If true, the assignee's reply makes the case pending, unless its queue keeps cases open.
     package var setsPending: Bool {
         get { box.value.setsPending }
         _modify { Box.makeUnique(&box); yield &box.value.setsPending }
@@ -632,7 +632,7 @@ package struct ChatReply: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// The deduplication key and content hash of an incoming mail, chat or call. The user in the
+/// The deduplication key and content hash of an incoming email, chat or call. The user in the
 /// command's `IdempotencyScope` identifies the channel.
 package struct ContactClaim: Hashable, Sendable, ProtoMessage {
     package var key: String
@@ -667,7 +667,7 @@ package struct ContactClaim: Hashable, Sendable, ProtoMessage {
 package enum CaseAction: Hashable, Sendable, ProtoMessage {
     /// Creates a case.
     indirect case create(NewCase)
-    /// A public comment by the requester, by staff, or by a third party through intake.
+    /// A reply by the requester, by staff, or by a third party through intake.
     indirect case reply(CaseMessage)
     /// An automatic reply received by intake. It is stored as a note and does not change the status.
     case automaticReply(CaseMessage)
@@ -685,10 +685,10 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
     case assignToMe
     /// Escalates the case. An AI agent's summary is stored as a note.
     case escalate(reason: String, target: EscalationTarget, summary: String)
-    /// The system alerts supervisors, because the case is urgent or has missed a service-level
+    /// The system alerts supervisors, because the case is urgent or has missed an SLA
     /// deadline.
     case supervisorAlert(AlertReason)
-    /// A supervisor marks the case's alert (its "call for help") as handled.
+    /// A supervisor marks the case's alert as handled.
     case dismissAlert
     /// Puts the case on hold for internal input, optionally until a given time.
     case park(reason: String, until: Timestamp?)
@@ -722,11 +722,11 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
     case reassign(AgentInfo, reason: String)
     /// Releases the case because its assignee was removed from the directory.
     case release(note: String)
-    /// Moves the case to the bin.
+    /// Moves the case to the trash.
     case delete(reason: String)
     /// Moves the case to the trash as spam.
     case markSpam
-    /// Restores the case from the bin to its previous state.
+    /// Restores the case from the trash to its previous state.
     case restore
     /// Permanently erases the content of the case.
     case erase(reason: String)
@@ -750,22 +750,22 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
     case remind
     /// The wait for a reply has timed out. The case becomes active again or is resolved.
     case noReply
-    /// The coordinator archives a case that was closed before the nightly run's cutoff time.
+    /// The coordinator archives a case that was closed before the archive run's cutoff time.
     case archive(boundary: Timestamp)
-    /// The relay accepted a mail to the customer.
+    /// The relay accepted an email to the customer.
     case delivered(DeliveryReport)
-    /// The relay did not accept a mail, or the mail bounced.
+    /// The relay did not accept an email, or the email bounced.
     case deliveryFailed(DeliveryReport)
-    /// Marks a service-level deadline as near or missed.
+    /// Marks an SLA deadline as near or missed.
     case sla(ServiceGoal)
-    /// Classifies a mail sender on this case, for example as the customer, a participant or a
+    /// Classifies an email sender on this case, for example as the customer, a participant or a
     /// machine.
     case markSender(Sender)
     /// Splits one message off into a new, linked case.
     case split(entry: UInt64, defaultQueue: QueueRef)
     /// Records a reviewer's rating and remarks.
     case review(Review)
-    /// Mails a message of the case to a third party.
+    /// Emails a message of the case to a third party.
     case forward(to: String, text: String, entry: UInt64)
     /// The coordinator sends the replies that a chat's visitor has not seen, as one email.
     case emailReplies
@@ -1534,10 +1534,10 @@ package struct Actor: Hashable, Sendable, ProtoMessage {
     package var queues: [QueueID]
     /// The queues in which an AI agent may reply to customers without human review. Sorted.
     package var sendsIn: [QueueID]
-    /// A requester's verified mail addresses and phone numbers from the directory, as sorted URIs.
+    /// A requester's verified email addresses and phone numbers from the directory, as sorted URIs.
     package var aliases: [UserID]
-    /// If set, the actor may access only this case. Used when the actor follows the link in a mail
-    /// that we sent about the case, or replies to that mail.
+    /// If set, the actor may access only this case. Used when the actor follows the link in an email
+    /// that we sent about the case, or replies to that email.
     package var onlyCase: CaseID?
     /// The directory version that the rights were checked against.
     package var directoryVersion: UInt64
@@ -1859,7 +1859,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.alsoFor }
         _modify { Box.makeUnique(&box); yield &box.value.alsoFor }
     }
-    /// The acknowledgement to mail to the customer immediately. If empty, none is sent.
+    /// The acknowledgement to email to the customer immediately. If empty, none is sent.
     package var acknowledgement: String {
         get { box.value.acknowledgement }
         _modify { Box.makeUnique(&box); yield &box.value.acknowledgement }
@@ -2434,7 +2434,7 @@ package struct CaseMessage: Hashable, Sendable, ProtoMessage, CustomReflectable 
         get { box.value.text }
         _modify { Box.makeUnique(&box); yield &box.value.text }
     }
-    /// The mail, chat or call that carried the message, if any.
+    /// The email, chat or call that carried the message, if any.
     package var interaction: Interaction? {
         get { box.value.interaction }
         _modify { Box.makeUnique(&box); yield &box.value.interaction }
@@ -2491,7 +2491,7 @@ package struct Interaction: Hashable, Sendable, ProtoMessage {
     /// The Message-ID, chat ID or call ID. It is unique within the channel, and may be empty for the
     /// `api` channel.
     package var externalKey: String
-    /// The time at which the mail was sent or the chat or call began, according to its own data. Zero
+    /// The time at which the email was sent or the chat or call began, according to its own data. Zero
     /// if unknown.
     package var sentAt: Timestamp
     /// Participants, direction, duration, recording and the like.
@@ -2501,9 +2501,9 @@ package struct Interaction: Hashable, Sendable, ProtoMessage {
     package var raw: [UInt8]
     /// The recipient of an outgoing message. Empty for incoming messages.
     package var sentTo: String
-    /// An incoming mail's HTML body, sanitized by `CleanHTML`. Empty if the plain text is sufficient.
+    /// An incoming email's HTML body, sanitized by `CleanHTML`. Empty if the plain text is sufficient.
     package var html: String
-    /// An incoming mail's text with its quoted history; empty if the message has all of it.
+    /// An incoming email's text with its quoted history; empty if the message has all of it.
     package var fullText: String
     /// The time at which our mail server received the email. Zero if unknown.
     package var arrivedAt: Timestamp
@@ -2720,7 +2720,7 @@ package enum Capacity: Hashable, Sendable, ProtoMessage {
     /// Capacity for one more case is reserved with the agent until the command is applied or
     /// refused.
     case reserved(Reservation)
-    /// The agent already has their maximum number of cases.
+    /// The agent already has their case limit.
     case full(maximum: UInt32)
 
     /// The number of the member that is set.
@@ -2810,9 +2810,9 @@ package struct Epoch: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// The inputs for generating the Message-IDs of outgoing mail.
+/// The inputs for generating the Message-IDs of outgoing email.
 package struct MailContext: Hashable, Sendable, ProtoMessage {
-    /// The centre's mail domain, which Message-IDs end with.
+    /// The company's email domain, which Message-IDs end with.
     package var domain: String
     /// A counter that increases with every restore from a backup. It keeps Message-IDs unique, because
     /// entry numbers may be reused after a restore.
@@ -2843,9 +2843,9 @@ package struct MailContext: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// The delivery outcome of a mail to a customer.
+/// The delivery outcome of an email to a customer.
 package struct DeliveryReport: Hashable, Sendable, ProtoMessage {
-    /// The number of the history entry that was mailed.
+    /// The number of the history entry that was emailed.
     package var entry: UInt64
     /// The recipient's address.
     package var recipient: String
@@ -2853,9 +2853,9 @@ package struct DeliveryReport: Hashable, Sendable, ProtoMessage {
     package var failure: String
     /// True if the case is waiting for this report, which applies only to the first report on a staff
     /// reply. False for an automatic acknowledgement, and for a bounce that arrives after the relay
-    /// accepted the mail.
+    /// accepted the email.
     package var isAwaited: Bool
-    /// True if the mail was a staff reply rather than an automatic message.
+    /// True if the email was a staff reply rather than an automatic message.
     package var isAnswer: Bool
 
     package init(
@@ -3007,8 +3007,8 @@ package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
     case wrongStatus(action: ActionName, status: CaseStatus)
     /// The actor's role does not allow the action.
     case wrongRole(action: ActionName, role: Role)
-    /// The caller used a mail link, which only allows reading, replying to and rating its case. The
-    /// caller must sign in or contact the help desk.
+    /// The caller used an email link, which only allows reading, replying to and rating its case.
+    /// The caller must sign in or contact the help desk.
     case notByLink(action: ActionName)
     /// Only the case's assignee may perform the action.
     case notAssignee(action: ActionName)
@@ -3028,7 +3028,7 @@ package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
     case unsuitableAgent(id: UserID, reason: String)
     /// The case was escalated to a supervisor.
     case needsSupervisor
-    /// The agent would exceed their maximum number of cases.
+    /// The agent would exceed their case limit.
     case overLimit(agent: UserID, maximum: UInt32)
     /// The action is not due yet.
     case notDue(dueAt: Timestamp)
@@ -3045,7 +3045,7 @@ package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
     case queueClosed(QueueID)
     /// In this queue an AI agent may only write drafts, which humans send.
     case draftsOnly(QueueID)
-    /// The customer cannot be reached: they have no known mail address and cannot read the case on
+    /// The customer cannot be reached: they have no known email address and cannot read the case on
     /// the web.
     case unreachable(action: ActionName)
     /// The source of a merge has changed since the target was linked. This refusal is not stored,

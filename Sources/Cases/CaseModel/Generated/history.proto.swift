@@ -15,7 +15,7 @@ package struct AuditEntry: Hashable, Sendable, ProtoMessage {
     /// The name of a staff member, or a salted digest for a customer.
     package var actor: UserID
     package var role: Role
-    /// The command came through the link in a mail.
+    /// The command came through the link in an email.
     package var isByLink: Bool
     package var action: ActionName
     /// The number of the first history entry that the command created.
@@ -522,7 +522,7 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
     case assigneeChanged(from: UserID?, to: UserID?, role: Role?)
     /// The case moved to another queue.
     case queueChanged(from: QueueID, to: QueueRef)
-    /// A public comment, or a third party's message.
+    /// A reply, or a third party's message.
     indirect case commentAdded(CaseMessage, byThirdParty: Bool)
     /// An internal note.
     case noteAdded(text: String, interaction: Interaction?)
@@ -548,21 +548,21 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
     case tagChanged(tag: String, added: Bool)
     /// A link was added.
     case linked(CaseLinkRecord)
-    /// A mail, chat or call was attached to the case.
+    /// An email, chat or call was attached to the case.
     case interactionAttached(Interaction, text: String)
     /// The requester submitted feedback.
     case rated(SatisfactionRating)
     /// The content was erased. The actor, time and reason are kept.
     case erased(reason: String)
-    /// A mail to the customer was delivered or failed.
+    /// An email to the customer was delivered or failed.
     case deliveryEnded(DeliveryReport)
-    /// A service-level deadline is near or was missed.
+    /// An SLA deadline is near or was missed.
     case sla(ServiceGoal, isLate: Bool)
     /// Supervisors were alerted that the case needs help.
     case supervisorAlerted(AlertReason)
     /// A supervisor marked the case's alert as handled.
     case alertDismissed
-    /// Staff classified a mail sender, for example as the customer, a participant or a machine.
+    /// Staff classified an email sender, for example as the customer, a participant or a machine.
     case senderMarked(Sender)
     /// A reviewer rated the conversation.
     case reviewed(Review)

@@ -106,18 +106,18 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
     /// The Swift enum case is `indirect` to make copies cheap. The command is copied several times
     /// before encoding, and each copy would otherwise retain about thirty references.
     indirect case onCase(CaseCommand, IdempotencyScope)
-    /// Registers the key of an incoming mail, chat or call, to detect duplicates. The key determines
-    /// the shard. If the contact was already added to a case, returns that case.
+    /// Registers the key of an incoming email, chat or call, to detect duplicates. The key
+    /// determines the shard. If the contact was already added to a case, returns that case.
     case claim(key: String, channel: UserID, contentHash: SHA256Digest)
-    /// Records the case that an incoming mail, chat or call was added to, under its deduplication
+    /// Records the case that an incoming email, chat or call was added to, under its deduplication
     /// key. Once stored, the case ID never changes.
     case recordClaim(key: String, channel: UserID, caseID: CaseID)
     /// Closes or resumes one batch of the cases that are due at `asOf`. Sent by the coordinator.
     case sweep(epoch: Epoch, asOf: Timestamp, limit: UInt32, heldThrough: Timestamp = .zero, reads: [MailboxRead] = [])
-    /// Starts the nightly run with this number, and advances the shard's clock to the run's cutoff
+    /// Starts the archive run with this number, and advances the shard's clock to the run's cutoff
     /// time (`boundary`). Sent by the coordinator.
     case beginNight(epoch: Epoch, night: UInt64, boundary: Timestamp)
-    /// Archives one batch of the cases that were closed before the nightly run's cutoff time. Sent
+    /// Archives one batch of the cases that were closed before the archive run's cutoff time. Sent
     /// by the coordinator.
     case archivePage(epoch: Epoch, night: UInt64, boundary: Timestamp, limit: UInt32)
     /// Records that a user was removed from the directory, and releases one batch of their
@@ -136,22 +136,23 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
     /// The queue reopens automatically at `until`, because the node that is removing it may crash. A
     /// nil `until` reopens it immediately.
     case closeQueue(QueueID, until: Timestamp?)
-    /// Requests the exclusive right to make the given attempt to send a mail. Returns 1 if the node
-    /// may send it. No other node makes an attempt until `lasting` has elapsed.
+    /// Requests the exclusive right to make the given attempt to send an email. Returns 1 if the
+    /// node may send it. No other node makes an attempt until `lasting` has elapsed.
     case beginDelivery(CaseID, entry: UInt64, copy: UInt32, attempt: UInt32, lasting: TimeSpan)
     /// Records the result of a delivery attempt.
     case endDelivery(DeliveryResult)
-    /// Schedules failed mails for an immediate retry: those of one case, or one batch across all
-    /// cases. Returns the number of mails.
+    /// Schedules failed emails for an immediate retry: those of one case, or one batch across all
+    /// cases. Returns the number of emails.
     case retryDeliveries(of: CaseID?, limit: UInt32)
     /// Sets the service rules of all queues. Ignored if the shard already has a newer directory
     /// version.
     case setService(version: UInt64, QueueServices)
-    /// Rate-limits automatic mail to an address. Returns 1 unless the address has already received
-    /// `perHour` other such mails in this hour. A retry with the same key is not counted again; an
+    /// Rate-limits automatic email to an address. Returns 1 unless the address has already received
+    /// `perHour` other such emails in this hour. A retry with the same key is not counted again; an
     /// empty key always counts.
     case allowAutomatic(address: String, perHour: UInt32, key: String)
-    /// Adds a mail that created no case to the list of refused mails. Returns 1 if its key is new.
+    /// Adds an email that created no case to the list of refused emails. Returns 1 if its key is
+    /// new.
     case rejectEmail(key: String, RejectedEmailRecord)
     /// Switches the shard to the format, rules and columns of this cluster version, starting at this
     /// entry. A lower version is ignored.
@@ -612,14 +613,14 @@ package struct IdempotencyScope: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// The result of one attempt to send a mail.
+/// The result of one attempt to send an email.
 package struct DeliveryResult: Hashable, Sendable, ProtoMessage {
     package enum Outcome: Hashable, Sendable, ProtoMessage {
-        /// The relay accepted the mail.
+        /// The relay accepted the email.
         case arrived
-        /// The relay permanently rejected the mail. Holds the relay's response.
+        /// The relay permanently rejected the email. Holds the relay's response.
         case refused(String)
-        /// The relay was unreachable or deferred the mail. Holds the reason and the delay before the
+        /// The relay was unreachable or deferred the email. Holds the reason and the delay before the
         /// next attempt.
         case postponed(String, pause: TimeSpan)
 
@@ -676,9 +677,10 @@ package struct DeliveryResult: Hashable, Sendable, ProtoMessage {
     }
 
     package var caseID: CaseID
-    /// The number of the history entry that was mailed.
+    /// The number of the history entry that was emailed.
     package var entry: UInt64
-    /// 0 for the customer's mail, otherwise the position of a CC address. See `OutboundMessageID.copy`.
+    /// 0 for the customer's email, otherwise the position of a CC address. See
+    /// `OutboundMessageID.copy`.
     package var copy: UInt32
     /// The attempt number.
     package var attempt: UInt32
@@ -738,12 +740,12 @@ package struct DeliveryResult: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A mail that created no case, recorded for the mail administrator. The record may name a mail
+/// An email that created no case, recorded for the email administrator. The record may name an email
 /// system, but must never name a person, because it is not deleted when a person's data is erased.
 package struct RejectedEmailRecord: Hashable, Sendable, ProtoMessage {
     /// The sender's address. May be empty.
     package var from: String
-    /// The reason for refusing the mail.
+    /// The reason for refusing the email.
     package var reason: String
 
     package init(

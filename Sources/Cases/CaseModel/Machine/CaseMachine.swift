@@ -16,7 +16,8 @@ import Primitives
 /// 6. The actor has the relationship to the case that the row requires (`notAssignee`, `draftsOnly`).
 /// 7. Sizes and contents are valid (`tooLong`, `missing`, `invalid`), and the row's guards pass in
 ///    order.
-/// 8. A reply can reach the customer (`noWay`), and the new assignee is still in the directory
+/// 8. A reply can reach the customer (`unreachable`), and the new assignee is still in the
+/// directory
 ///    (`unsuitableAgent`).
 package enum CaseMachine {
     /// Decides which events the command's action produces, or why it is refused. Only `step` also

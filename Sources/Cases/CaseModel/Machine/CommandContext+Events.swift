@@ -55,7 +55,7 @@ extension CommandContext {
     }
 
     /// The status that a deleted case gets when it is restored: normally its status before the
-    /// deletion. However, a pending or resolved case becomes open if its last mail bounced in the
+    /// deletion. However, a pending or resolved case becomes open if its last email bounced in the
     /// meantime.
     private var asBefore: CaseStatus {
         var status = record.statusOutsideTrash
@@ -77,7 +77,7 @@ extension CommandContext {
         }
     }
 
-    /// Returns the events for the action's content, such as comments, notes and field changes.
+    /// Returns the events for the action's content, such as replies, notes and field changes.
     private func words(_ effects: Transition.Effects) throws(CaseRefusal) -> [CaseEvent] {
         let inside = effects.contains(.internalNote)
         func note(_ text: String) -> CaseEvent { .noteAdded(text: text, interaction: nil) }
@@ -94,11 +94,11 @@ extension CommandContext {
             return (text.isBlank ? [] : [note(text)]) + (message.isBlank ? [] : [comment(message)])
         case .requestInfo(let text):
             return [comment(text)]
-        // The queue's reminder may be empty. A default text is then filled in when the mail is
+        // The queue's reminder may be empty. A default text is then filled in when the email is
         // sent.
         case .remind:
             return [comment(facts.service[record.queue]?.noReply.reminder ?? "")]
-        // The customer's text is a public comment, like their other messages.
+        // The customer's text is a reply, like their other messages.
         case .rejectSolution(let words), .acceptSolution(let words):
             return words.isBlank ? [] : [comment(words)]
         case .note(let text):
@@ -146,7 +146,7 @@ extension CommandContext {
             return [.alertDismissed]
         case .forward(let address, let text, let entry):
             guard let facts = command.mail else {
-                throw .invalid(field: "to", reason: "can't be reached: the cluster sends no mail")
+                throw .invalid(field: "to", reason: "can't be reached: the cluster sends no email")
             }
             var mail = facts.interaction(
                 to: address,
@@ -253,7 +253,7 @@ extension CommandContext {
     /// Returns the requester's new user ID after staff edit the contact details, or nil to
     /// keep the current ID.
     ///
-    /// If staff replace the mail address, the new address becomes the ID. If the requester had no
+    /// If staff replace the email address, the new address becomes the ID. If the requester had no
     /// address before, this happens only if the name changes too, and never to a visitor: their
     /// chat goes on. A new phone number becomes the ID only if the current ID starts with `tel:` or
     /// `unverified:`.
@@ -406,7 +406,7 @@ extension CommandContext {
 }
 
 extension CaseEvent {
-    /// True if the event is communication with the customer: a public comment, a call or a chat.
+    /// True if the event is communication with the customer: a reply, a call or a chat.
     /// Assumes that the actor is staff.
     fileprivate var isWordOfStaff: Bool {
         switch self {

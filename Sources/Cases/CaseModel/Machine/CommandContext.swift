@@ -171,7 +171,7 @@ struct CommandContext {
         case .supervisor: throw .needsSupervisor
         case .team(let team):
             guard agent.teams.contains(team) else {
-                throw .unsuitableAgent(id: agent.id, reason: "not in the team it was handed up to")
+                throw .unsuitableAgent(id: agent.id, reason: "not in the team it was escalated to")
             }
         case .queue:
             guard agent.teams.contains(record.team) else {
@@ -249,8 +249,8 @@ struct CommandContext {
 }
 
 extension CaseCommand {
-    /// The new assignee if the command changes ownership: the agent that it names, or otherwise the
-    /// actor.
+    /// The new assignee if the command changes the assignment: the agent that it names, or
+    /// otherwise the actor.
     package var candidate: UserID { action.agent?.id ?? changes?.assignee?.id ?? actor.id }
 
     /// Whether the coordinator must first reserve capacity, so that the new assignee stays within

@@ -16,7 +16,7 @@ enum ContentCheck {
         }
         if let use = command.articles { try articles(use) }
         let copies = command.copies
-        let lists = [("cc", copies.added), ("without", copies.removed), ("bcc", copies.blind)]
+        let lists = [("cc", copies.added), ("remove_cc", copies.removed), ("bcc", copies.blind)]
         for (field, addresses) in lists {
             if let bad = addresses.firstIndex(where: { ContactURI.mail($0) == nil }) {
                 throw .invalid(field: "\(field)[\(bad)]", reason: "is not an email address")
@@ -32,7 +32,7 @@ enum ContentCheck {
             throw .invalid(
                 field: FieldName.requesterEmail,
                 reason:
-                    "is not proved to be yours: ask the centre to add it to what it knows of you"
+                    "is not verified as yours: ask support to add it to your profile"
             )
         }
     }
@@ -73,7 +73,7 @@ enum ContentCheck {
             try name(report.recipient, "recipient")
         case .forward(let address, _, let entry):
             guard ContactURI.mail(address) != nil else {
-                throw .invalid(field: "to", reason: "not a mail address")
+                throw .invalid(field: "to", reason: "is not an email address")
             }
             // A forward has the title and a message, which a stranger may have written.
             guard !record.isUnverifiedMailbox(address) else {
@@ -98,7 +98,7 @@ enum ContentCheck {
             guard entry > 0 || words != nil else { throw .missing(field: "entry") }
         case .review(let review):
             guard (1...5).contains(review.rating) else {
-                throw .invalid(field: "mark", reason: "not 1 to 5")
+                throw .invalid(field: "rating", reason: "not 1 to 5")
             }
         case .rate(let survey):
             guard (1...5).contains(survey.rating) else {
@@ -155,7 +155,7 @@ enum ContentCheck {
     }
 
     private static func requester(_ requester: Requester) throws(CaseRefusal) {
-        try name(requester.identity.rawValue, "requester.user")
+        try name(requester.identity.rawValue, "requester.identity")
         try size(requester.name, FieldName.requesterName, CaseLimits.nameBytesMax)
         try size(requester.email, FieldName.requesterEmail, CaseLimits.nameBytesMax)
         try size(requester.phone, FieldName.requesterPhone, CaseLimits.nameBytesMax)
@@ -170,7 +170,7 @@ enum ContentCheck {
         if let agent = report.agent {
             try name(agent.id.rawValue, "agent")
             guard agent.role.isStaff else {
-                throw .unsuitableAgent(id: agent.id, reason: "can't own cases")
+                throw .unsuitableAgent(id: agent.id, reason: "can't be assigned cases")
             }
         }
         if let interaction = report.interaction { try contact(interaction) }

@@ -28,10 +28,10 @@ package struct Relationship: OptionSet, Hashable, Sendable {
     /// An intake channel that delivers a reply from the external party that the case is waiting
     /// for.
     package static let awaitedParty = Relationship(rawValue: 1 << 9)
-    /// A user who signed in through the link in a mail sent to the requester. The user may not be
-    /// the requester, because mail is easily forwarded.
+    /// A user who signed in through the link in an email sent to the requester. The user may not be
+    /// the requester, because email is easily forwarded.
     package static let link = Relationship(rawValue: 1 << 11)
-    /// An intake channel that delivers a third party's reply to one of our mails on the case.
+    /// An intake channel that delivers a third party's reply to one of our emails on the case.
     package static let correspondent = Relationship(rawValue: 1 << 10)
 
     /// The person who recently moved the case to its queue, or marked it as spam, and can still undo
@@ -141,7 +141,7 @@ package struct Relationship: OptionSet, Hashable, Sendable {
     }
 
     /// Whether the message is from the external party that the case is waiting for. Display names
-    /// are ignored. False for forged mail.
+    /// are ignored. False for forged email.
     private static func isAwaited(_ action: CaseAction, in record: CaseRecord) -> Bool {
         guard case .reply(let message) = action, message.interaction?.isForged != true,
             case .external(let party, _) = record.pendingReason
@@ -168,10 +168,10 @@ package struct Relationship: OptionSet, Hashable, Sendable {
 }
 
 extension Actor {
-    /// True if the actor signed in through the link in a mail.
+    /// True if the actor signed in through the link in an email.
     package var isByLink: Bool { role == .requester && onlyCase != nil }
-    /// True if the actor is the mail intake, acting for a third party who replied to one of our
-    /// mails.
+    /// True if the actor is the email intake, acting for a third party who replied to one of our
+    /// emails.
     var isCorrespondent: Bool { role == .intake && onlyCase != nil }
 
     /// Whether `user` is this actor's ID, or one of their verified addresses or phone numbers.

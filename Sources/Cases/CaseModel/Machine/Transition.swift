@@ -63,7 +63,7 @@ package struct Transition: Hashable, Sendable {
         /// The last chat reply would have made the case pending if the visitor had not seemed to be
         /// there, and neither a message nor a change of status has followed.
         case replyAwaitsPending
-        /// A mail could not be delivered, and as a result the customer has received no reply.
+        /// An email could not be delivered, and as a result the customer has received no reply.
         case answerIsMissing
         /// The case's assignee is an AI agent.
         case aiAgentOwns
@@ -89,7 +89,7 @@ package struct Transition: Hashable, Sendable {
     package enum Guard: Hashable, Sendable {
         /// The given text field is not blank.
         case carries(TextField)
-        /// The comment has non-blank text or an attached mail, chat or call.
+        /// The reply has non-blank text or an attached email, chat or call.
         case carriesMessage
         /// The agent is available, and is either a supervisor or a member of the case's team. If
         /// the case is escalated, the agent must be among the people that it was escalated to.
@@ -98,7 +98,7 @@ package struct Transition: Hashable, Sendable {
         case agentForTransfer
         /// The new assignee is a human agent or a supervisor, from any team.
         case anyAgent
-        /// The new assignee has fewer cases than their maximum.
+        /// The new assignee has fewer cases than their case limit.
         case hasCapacity
         /// If a person has accepted the case, they are absent.
         case assigneeIsAbsent
@@ -112,7 +112,7 @@ package struct Transition: Hashable, Sendable {
         /// The case's reopen period has ended, as of the time in the coordinator's sweep command
         /// (which fires timers). The shard's own clock must also have reached that time.
         case dueAtSweep
-        /// The case was closed before the cutoff time of the nightly archiving job.
+        /// The case was closed before the cutoff time of the archive run.
         case closedBeforeBoundary
         /// A requester may change only the title and contact details, and may set only a verified
         /// address.
@@ -140,13 +140,13 @@ package struct Transition: Hashable, Sendable {
         case hasOpenAlert
         /// The action includes no closing notes. Only staff may write such notes.
         case noNotes
-        /// The actor marked the case as spam less than `CaseLimits.takeBackTime` ago.
+        /// The actor marked the case as spam less than `CaseLimits.undoTransferWindow` ago.
         case undoesSpam
         /// The case waits in the trash for review.
         case suspended
         /// The case has not been erased.
         case notErased
-        /// The case has been in the recycle bin for at least `CaseLimits.trashTime`.
+        /// The case has been in the trash for at least `CaseLimits.trashTime`.
         case trashTimeOver
         /// The merge's target was linked to the case as it is now, and no phone call of it rings.
         case targetIsLinked
@@ -185,7 +185,7 @@ package struct Transition: Hashable, Sendable {
 
 /// The text fields of actions. Refusals identify a field by its raw value.
 package enum TextField: String, Hashable, Sendable {
-    /// The text of a comment.
+    /// The text of a reply.
     case text
     /// A case's first message, or the message sent with a solution.
     case message

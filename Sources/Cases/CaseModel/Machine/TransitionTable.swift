@@ -107,7 +107,7 @@ extension CaseMachine {
         Row(beforeClosed + ended, .unlinkMerge, by: [.teamAgent, .supervisor, .system], to: .same),
     ]
 
-    /// Transitions for comments, drafts and automatic replies.
+    /// Transitions for replies, drafts and automatic replies.
     private static let messages: [Transition] = [
         Row([.new, .escalated, .assigned, .open], .reply, by: [.requester, .link], to: .same, guards: [.carriesMessage]),
         Row([.parked, .pending], .reply, by: [.requester, .link], to: .work, guards: [.carriesMessage]),
@@ -151,16 +151,16 @@ extension CaseMachine {
         Row([.escalated] + inProgress + [.resolved], .escalate, by: .aiAgent, to: .same, when: .answeredItsCall, guards: [.carries(.summary)]),
     ]
 
-    /// Transitions that record whether a mail reached the customer. If a reply was not delivered,
-    /// the case reopens for its assignee. These transitions trust a reported bounce, so mail intake
-    /// must first verify that it is about a mail that we sent.
+    /// Transitions that record whether an email reached the customer. If a reply was not delivered,
+    /// the case reopens for its assignee. These transitions trust a reported bounce, so email
+    /// intake must first verify that it is about an email that we sent.
     private static let delivery: [Transition] = [
         Row([.open], .emailReplies, by: .system, to: .status(.pending), when: .replyAwaitsPending, guards: [.due]),
         Row(beforeClosed + ended, .emailReplies, by: .system, to: .same, guards: [.due]),
         Row(beforeClosed + ended, .delivered, by: .system, to: .same),
         Row([.assigned, .parked, .pending, .resolved], .deliveryFailed, by: [.system, .correspondent], to: .work, when: .answerIsMissing, guards: [.carries(.reason)]),
         Row(beforeClosed + ended, .deliveryFailed, by: [.system, .intake], to: .same, guards: [.carries(.reason)]),
-        // A mail may still be in flight when its case is deleted. Record the delivery result
+        // An email may still be in flight when its case is deleted. Record the delivery result
         // anyway, because the case may be restored later.
         Row([.deleted], .delivered, by: .system, to: .same, guards: [.notErased]),
         Row([.deleted], .deliveryFailed, by: [.system, .intake], to: .same, guards: [.notErased, .carries(.reason)]),

@@ -45,8 +45,8 @@ extension CaseMachine {
         movedBy mover: UserID?
     ) -> Bool {
         guard actor.onlyCase == nil || actor.onlyCase == id else { return false }
-        let seesTheBin = [.supervisor, .system, .intake].contains(actor.role)
-        guard status != .deleted || seesTheBin else { return false }
+        let seesTrash = [.supervisor, .system, .intake].contains(actor.role)
+        guard status != .deleted || seesTrash else { return false }
         switch actor.role {
         case .requester where actor.via != nil: return actor.answers(to: requester)
         case .requester where isUnverified:

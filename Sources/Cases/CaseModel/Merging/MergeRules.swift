@@ -153,9 +153,9 @@ extension CaseCommand {
         return CaseCommand(actor: actor, action: .create(new), salt: Array(salt))
     }
 
-    /// Returns this comment by the customer of the merged case `source` as a command on `target`.
+    /// Returns this reply by the customer of the merged case `source` as a command on `target`.
     ///
-    /// If the target is another customer's, the comment is a third party's there: it moves the case,
+    /// If the target is another customer's, the reply is a third party's there: it moves the case,
     /// and only staff read it.
     package func passedOn(from source: CaseRecord, to target: CaseRecord) -> CaseCommand? {
         if let relayed = relayed(on: source) { return relayed.passedOn(from: source, to: target) }
@@ -192,10 +192,10 @@ extension CaseCommand {
 }
 
 extension IdempotencyScope {
-    /// The channel that takes a customer's comment from a merged case to its target.
+    /// The channel that takes a customer's reply from a merged case to its target.
     static let mergeChannel = UserID(channelPrefix + "merge")
 
-    /// The scope of this comment on a merge's target.
+    /// The scope of this reply on a merge's target.
     package func passedOn(to target: CaseID) -> IdempotencyScope {
         IdempotencyScope(
             user: Self.mergeChannel,

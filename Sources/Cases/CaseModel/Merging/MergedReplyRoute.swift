@@ -1,6 +1,6 @@
 import Primitives
 
-/// The steps that take a customer's comment, which their closed case has refused, along its merges
+/// The steps that take a customer's reply, which their closed case has refused, along its merges
 /// to the case that goes on. It decides each step, and the caller performs it.
 package struct MergedReplyRoute: Sendable {
     package enum Step: Sendable {
@@ -27,7 +27,7 @@ package struct MergedReplyRoute: Sendable {
     private let scope: IdempotencyScope
     private var phase = Phase.readingSource
     private var hops = 0
-    /// An undone merge takes no comment, but may have taken the first attempt at this one.
+    /// An undone merge takes no reply, but may have taken the first attempt at this one.
     private var hasPassedUndo = false
     package private(set) var next: Step
 

@@ -25,7 +25,7 @@ extension ContentCheck {
         try count(use.suggested.count, "articles.suggested", CaseLimits.suggestionsMax)
         for id in use.suggested { try name(id, "articles.suggested") }
         for article in use.offered + (use.article.map { [$0] } ?? []) {
-            try name(article.slug, "articles.id")
+            try name(article.slug, "articles.slug")
             try size(article.title, "articles.title", CaseLimits.titleBytesMax)
         }
     }

@@ -2,7 +2,7 @@
 // megabytes and is rarely read. Search reads only the entry's text.
 
 extension CaseEvent {
-    /// The mail, chat or call attached to the event, if any.
+    /// The email, chat or call attached to the event, if any.
     package var interaction: Interaction? {
         switch self {
         case .created(let new): new.firstMessage.interaction
@@ -66,7 +66,7 @@ extension CaseCommand {
     /// message to the customer, not the internal note.
     func attachingFiles(to events: [CaseEvent]) throws(CaseRefusal) -> [CaseEvent] {
         // Leave the events unchanged if one already lists attachments, as the event of an incoming
-        // mail does.
+        // email does.
         guard !attachments.isEmpty,
             events.allSatisfy({ $0.interaction?.attachments.isEmpty ?? true })
         else { return events }
@@ -76,7 +76,9 @@ extension CaseCommand {
             default: false
             }
         }
-        guard let last else { throw .invalid(field: "files", reason: "need a text to go with") }
+        guard let last else {
+            throw .invalid(field: "attachments", reason: "need a text to go with")
+        }
         var events = events
         events[last] = events[last].changingInteraction {
             $0 = $0 ?? Interaction(channel: .api)

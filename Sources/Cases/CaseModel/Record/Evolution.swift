@@ -118,8 +118,8 @@ extension CaseRecord {
             isUnanswered = isUnanswered && actor.role == .system
             if actor.role == .requester, actor.via != nil { isRelayed = true }
             if !byThirdParty { take(message, by: actor.role, action, at: at) }
-            // Mail from the customer or a human agent updates the Cc list. Automatic mail goes only
-            // to the customer and leaves the list unchanged.
+            // Email from the customer or a human agent updates the Cc list. Automatic email goes
+            // only to the customer and leaves the list unchanged.
             if let mail = message.interaction, mail.channel == .email, !byThirdParty,
                 [.requester, .agent, .supervisor].contains(actor.role)
             {
@@ -318,7 +318,7 @@ extension CaseRecord {
     }
 
     /// Sets when a resolved case closes automatically. The customer's time to reopen the case
-    /// starts when the last message reaches them, so the case has no close time while a mail is
+    /// starts when the last message reaches them, so the case has no close time while an email is
     /// undelivered or a chat reply is unseen.
     mutating func setCloseTime() {
         guard statusOutsideTrash == .resolved, let resolvedAt, let reopenWindow else { return }

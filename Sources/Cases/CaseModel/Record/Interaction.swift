@@ -2,12 +2,12 @@ extension Interaction {
     /// The `info` key for a Cc recipient. It appears once for each recipient other than the
     /// customer and the help desk.
     package static let copy = "cc"
-    /// The `info` key for a Bcc recipient of an outgoing mail. Only staff may read it.
+    /// The `info` key for a Bcc recipient of an outgoing email. Only staff may read it.
     package static let blindCopy = "bcc"
-    /// The `info` key that marks a mail to a third party. Its value is the number of the forwarded
-    /// history entry, or 0 if there is none.
+    /// The `info` key that marks an email to a third party. Its value is the number of the
+    /// forwarded history entry, or 0 if there is none.
     package static let forwards = "forwards"
-    /// The `info` key that records whether a third party's mail replies to one of ours: `yes` or
+    /// The `info` key that records whether a third party's email replies to one of ours: `yes` or
     /// `no`.
     package static let answersOurs = "answers-our-mail"
 
@@ -28,10 +28,11 @@ extension Interaction {
     /// The `sender` value for an address that is neither verified nor reported as forged.
     package static let notProved = "not-proved"
 
-    /// The `sender` value for an unverified mail that claims to come from one of our own addresses.
+    /// The `sender` value for an unverified email that claims to come from one of our own
+    /// addresses.
     package static let ownAddress = "own-address"
 
-    /// The `info` keys for the address, name and subject of the mail that a colleague forwards.
+    /// The `info` keys for the address, name and subject of the email that a colleague forwards.
     package static let forwardedFrom = "forwarded-from"
     package static let forwardedName = "forwarded-name"
     package static let forwardedSubject = "forwarded-subject"

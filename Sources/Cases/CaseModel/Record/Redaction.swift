@@ -111,7 +111,7 @@ extension CaseRecord {
         shown.chat = chat?.customerFields
         // The customer may know that it is their turn, but not who else the case waits for.
         if pendingReason == .requester { shown.pendingReason = .requester }
-        // Customers see `dueAt` only on a resolved case, where it is the deadline for reopening the
+        // Customers see `nextTimerAt` only on a resolved case, as the deadline for reopening the
         // case.
         if status != .resolved { shown.nextTimerAt = nil }
         return shown

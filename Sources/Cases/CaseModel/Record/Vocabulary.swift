@@ -17,18 +17,18 @@ extension CaseStatus {
 
 /// The limits on a case's contents. Those that requests have too are declared in options.proto.
 package enum CaseLimits {
-    /// The maximum size of a user, team, queue, tag or field name. Any mail address fits (RFC
+    /// The maximum size of a user, team, queue, tag or field name. Any email address fits (RFC
     /// 5321 allows 254 bytes).
     package static let nameBytesMax = RequestLimits.nameBytesMax
     /// The maximum size of a title, enough for a subject folded over three lines.
     package static let titleBytesMax = RequestLimits.lineBytesMax
-    /// The maximum size of a comment, note, reason or message, enough for a long mail. Intake
+    /// The maximum size of a reply, note, reason or message, enough for a long email. Intake
     /// truncates longer text.
     package static let textBytesMax = RequestLimits.textBytesMax
     /// The maximum size of a raw message stored with a case.
     package static let rawBytesMax = 4 * 1_024 * 1_024
     /// The maximum total size in bytes of the files attached to one message. Most mail servers
-    /// reject larger mails.
+    /// reject larger emails.
     package static let fileBytesMax = Attachment.bytesMax
     /// The size of a file chunk in bytes. Each chunk is one log entry. Do not change this value,
     /// because stored files depend on it.
@@ -45,7 +45,7 @@ package enum CaseLimits {
     package static let linksMax = RequestLimits.linksMax
     /// The maximum number of Cc and Bcc recipients. More would amount to a mass mailing.
     package static let copiesMax = RequestLimits.copiesMax
-    /// The maximum number of mail addresses that staff can classify on one case, for example as
+    /// The maximum number of email addresses that staff can classify on one case, for example as
     /// participants. It is twice the Cc limit, to leave room for senders who are not on Cc.
     package static let sendersMax = 2 * copiesMax
     /// The maximum number of attachments listed for one message.
@@ -55,7 +55,8 @@ package enum CaseLimits {
     package static let keyBytesMax = RequestLimits.keyBytesMax
     /// The size of the salt for content digests.
     package static let saltBytes = 16
-    /// How long a case stays in the bin before it is erased. A month is enough to notice a mistake.
+    /// How long a case stays in the trash before it is erased. A month is enough to notice a
+    /// mistake.
     package static let trashTime = TimeSpan.days(30)
     /// How long an agent can undo moving a case to another queue. A wrong click is noticed within
     /// minutes.

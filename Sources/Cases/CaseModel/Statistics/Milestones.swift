@@ -21,7 +21,7 @@ extension CaseRecord {
         by actor: Actor,
         service: [QueueID: QueueService]
     ) {
-        // The most common command reaches no milestone: a plain comment on an answered case.
+        // The most common command reaches no milestone: a plain reply on an answered case.
         if action == .reply, events.count == 1, before.answers > 1, channel != .chat,
             !before.hasClocks
         {
@@ -162,7 +162,7 @@ extension CaseRecord {
         return true
     }
 
-    /// Records that a service-level target is met or missed. A miss replaces a success, and stays.
+    /// Records that an SLA target is met or missed. A miss replaces a success, and stays.
     private mutating func record(
         _ target: Milestone.Kind,
         of goal: ServiceGoal,

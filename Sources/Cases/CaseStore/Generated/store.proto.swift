@@ -19,7 +19,7 @@ package enum CaseSort: UInt8, ProtoEnumeration {
     /// The order in which a queue is served: by priority, then `CaseRecord.turn`, then waiting time.
     /// Lists only waiting cases.
     case queue = 5
-    /// Earliest service-level deadline first. Lists only cases with a running service-level clock.
+    /// Earliest SLA deadline first. Lists only cases with a running SLA clock.
     case due = 6
     /// Active cases, newest first, followed by ended cases, most recently ended first.
     case activeFirst = 7

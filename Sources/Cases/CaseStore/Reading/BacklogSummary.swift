@@ -2,7 +2,7 @@ import CaseModel
 import Primitives
 import ReplicaStore
 
-/// The backlog of unsent mails and waiting cases, summed over several shards.
+/// The backlog of unsent emails and waiting cases, summed over several shards.
 package struct BacklogSummary: Sendable {
     package struct Line: Sendable {
         package private(set) var count: Int64 = 0
@@ -20,7 +20,7 @@ package struct BacklogSummary: Sendable {
 
     package init() {}
 
-    /// Adds one shard's backlog to the totals. Only waiting mails and cases are read, so the cost
+    /// Adds one shard's backlog to the totals. Only waiting emails and cases are read, so the cost
     /// does not depend on the shard's total size.
     package mutating func add(_ shard: ShardReader) throws(StoreError) {
         let unsent = try PreparedStatement(shard.db, "SELECT count(*), min(since) FROM deliveries")

@@ -37,17 +37,17 @@ extension CaseSortKey: Comparable {
     /// The raw value of the key's `WorkStage`. Applies only to the `work` order.
     var stageNumber: Int64 { (parts.first ?? 0) / 2 }
 
-    /// Creates a key for the `liveFirst` order. `endedAt` is nil for a case that has not ended.
+    /// Creates a key for the `activeFirst` order. `endedAt` is nil for a case that has not ended.
     init(endedAt: Timestamp?, _ id: CaseID) {
         let id = Int64(id.rawValue)
         parts = endedAt.map { [1, -$0.rawValue, -id] } ?? [0, -id]
     }
 
-    /// True if this sort key belongs to a case that has ended. Applies only to the `liveFirst`
+    /// True if this sort key belongs to a case that has ended. Applies only to the `activeFirst`
     /// order.
     var isEnded: Bool { parts.first == 1 }
 
-    /// Describes how far a paginated `liveFirst` list has progressed at this key. Such a list
+    /// Describes how far a paginated `activeFirst` list has progressed at this key. Such a list
     /// returns active cases before ended ones.
     ///
     /// If `hasEnded` is false, the list has covered the active cases created at or after `since`.

@@ -12,11 +12,11 @@ package struct HistoryEntry: Hashable, Sendable {
     package var at: Timestamp
     package var by: UserID
     package var role: Role
-    /// True if the author signed in through a link that was mailed to the address in `by`.
+    /// True if the author signed in through a link that was emailed to the address in `by`.
     package var isByLink: Bool
     /// True if the entry is hidden from the customer.
     package var isInternal: Bool
-    /// The event, without the raw bytes of the mail, chat or call that it came from.
+    /// The event, without the raw bytes of the email, chat or call that it came from.
     package var event: CaseEvent
     /// The digest of the raw message. Nil if there is none or the reader may not see it.
     var rawDigest: SHA256Digest?

@@ -49,7 +49,7 @@ extension ShardReader {
         return try sql.all(select, first, second) { try $0.caseID(0) }
     }
 
-    /// Counts the work that is paused after a restore. `waiting` counts unsent mails created up to
+    /// Counts the work that is paused after a restore. `waiting` counts unsent emails created up to
     /// `latest`, and `new` counts later ones. `timers` counts the timers that would be postponed if
     /// the cluster resumed service at `now`.
     package func held(

@@ -50,7 +50,7 @@ package struct ShardReader {
     }
 
     /// Looks up the result stored for an idempotency key. If `byIntake` is true, searches the keys
-    /// of incoming mails, chats and calls, which never expire.
+    /// of incoming emails, chats and calls, which never expire.
     package func keyResult(
         _ scope: IdempotencyScope,
         byIntake: Bool = false
@@ -94,13 +94,13 @@ package struct ShardReader {
         return items
     }
 
-    /// Returns a case's undelivered mails, ordered by entry.
+    /// Returns a case's undelivered emails, ordered by entry.
     package func deliveries(of id: CaseID) throws(StoreError) -> [OutboxRow] {
         let select = "\(DeliveryTable.select) WHERE case_id = ? ORDER BY number, copy"
         return try sql.all(select, id, read: DeliveryTable.read)
     }
 
-    /// Returns the mails that are due for a delivery attempt, most overdue first.
+    /// Returns the emails that are due for a delivery attempt, most overdue first.
     package func deliveries(
         dueAt instant: Timestamp,
         limit: Int
@@ -108,7 +108,7 @@ package struct ShardReader {
         try sql.all(DeliveryTable.selectDueSQL, instant, Self.page(limit), read: DeliveryTable.read)
     }
 
-    /// Returns the oldest undelivered mails and the total number of undelivered mails.
+    /// Returns the oldest undelivered emails and the total number of undelivered emails.
     /// - Parameter key: the time, case, entry and copy after which the list begins, or empty.
     package func waitingDeliveries(
         after key: [UInt64],
@@ -132,7 +132,7 @@ package struct ShardReader {
         return (page, count ?? 0)
     }
 
-    /// Returns the refused incoming mails up to `latest` with their times, newest first.
+    /// Returns the refused incoming emails up to `latest` with their times, newest first.
     package func rejectedEmails(
         through latest: Timestamp,
         limit: Int

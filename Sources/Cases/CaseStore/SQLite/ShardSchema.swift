@@ -213,7 +213,7 @@ enum ShardSchema {
             queue, team, assignee, shared, channel
         ) WHERE status BETWEEN 1 AND 6;
         -- Without these, a list with a rare filter would scan all cases. No index of cases holds
-        -- updated_at, so a comment changes none of them. Erased cases are never listed.
+        -- updated_at, so a reply changes none of them. Erased cases are never listed.
         CREATE INDEX cases_by_kind ON cases (team, queue, status, channel, priority);
         CREATE INDEX archived_by_kind ON archived (
             team, queue, status, channel, priority, updated_at DESC, closed_at

@@ -11,7 +11,7 @@ import Synchronization
 package final class SearchIndex: Sendable {
     /// The limits that tests change.
     package struct Limits: Sendable {
-        /// A larger file loses erased words in the next nightly run, instead of at once.
+        /// A larger file loses erased words in the next archive run, instead of at once.
         var purgeBytesMax: Int64 = 100_000_000
         /// The maximum size of the rows' texts that a search checks for one page (about 10 ms).
         var checkedBytesMax = 4_000_000

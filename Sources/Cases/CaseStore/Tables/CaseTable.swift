@@ -118,7 +118,7 @@ final class CaseTable {
         try MentionTable(sql: sql).update(stored, over: old)
         guard !stored.isArchived else { return try run(updateArchived, stored, columns) }
         // Leave unchanged columns out of the UPDATE, because SQLite rewrites the index of every
-        // column that an UPDATE sets, even if the value is the same. Most comments change none, and
+        // column that an UPDATE sets, even if the value is the same. Most replies change none, and
         // a reply that changes the status changes no steady one.
         let changed = columns.filter { $0.value(stored) != $0.value(old) }
         if changed.isEmpty {

@@ -3,14 +3,14 @@ import CaseModel
 import Primitives
 import ReplicaStore
 
-/// Records that a mail, chat or call has been received, so that duplicates can be detected by their
-/// key, such as a Message-ID.
+/// Records that an email, chat or call has been received, so that duplicates can be detected by
+/// their key, such as a Message-ID.
 package struct Claim: Hashable, Sendable {
-    /// The SHA-256 digest of the received mail, chat or call.
+    /// The SHA-256 digest of the received email, chat or call.
     package var contentHash: SHA256Digest
     /// The time at which the message's key was first recorded, by the shard's clock.
     package var at: Timestamp
-    /// The case that the mail, chat or call was added to, or nil until that is recorded.
+    /// The case that the email, chat or call was added to, or nil until that is recorded.
     package var caseID: CaseID?
 
     /// Returns a claim's lookup key: the SHA-256 of the length-prefixed channel and key.
@@ -22,7 +22,7 @@ package struct Claim: Hashable, Sendable {
     }
 }
 
-/// Maps the keys of incoming mails, chats and calls, such as Message-IDs, to their cases. The rows
+/// Maps the keys of incoming emails, chats and calls, such as Message-IDs, to their cases. The rows
 /// never expire.
 struct ClaimTable {
     let sql: SQLConnection

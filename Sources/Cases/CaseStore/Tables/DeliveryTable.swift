@@ -2,12 +2,13 @@ import CaseModel
 import Primitives
 import ReplicaStore
 
-/// An outgoing mail that has not been delivered yet.
+/// An outgoing email that has not been delivered yet.
 package struct OutboxRow: Hashable, Sendable {
     package var caseID: CaseID
-    /// The number of the history entry that holds the mail's text.
+    /// The number of the history entry that holds the email's text.
     package var entry: UInt64
-    /// The number of the Cc recipient, or 0 for the mail to the customer. See `OutboundMessageID.copy`.
+    /// The number of the Cc recipient, or 0 for the email to the customer. See
+    /// `OutboundMessageID.copy`.
     package var copy: UInt32 = 0
     /// The time of the next attempt. While an attempt is in flight, this is its deadline.
     package var nextAt: Timestamp
@@ -15,7 +16,7 @@ package struct OutboxRow: Hashable, Sendable {
     package var since: Timestamp
     /// The number of attempts so far, including any attempt in flight.
     package var tries: UInt32
-    /// True if the case counts this mail in `undelivered`, which keeps it from closing
+    /// True if the case counts this email in `undelivered`, which keeps it from closing
     /// automatically. This is so for a staff reply, but not for an automatic acknowledgement.
     package var isAwaited: Bool
     /// The reason why the last attempt failed. Empty before the first attempt and while one is in
@@ -23,7 +24,7 @@ package struct OutboxRow: Hashable, Sendable {
     package var problem: String
 }
 
-/// The queue of outgoing mails. A row is removed when its mail is delivered or fails permanently.
+/// The queue of outgoing emails. A row is removed when its email is delivered or fails permanently.
 struct DeliveryTable {
     private static let columns = "case_id, number, copy, next_at, since, tries, awaited, problem"
     static let select = "SELECT \(columns) FROM deliveries"
@@ -75,7 +76,7 @@ struct DeliveryTable {
         try sql.run(delete, delivery.caseID, delivery.entry, delivery.copy)
     }
 
-    /// Removes an entry's mails to all its recipients.
+    /// Removes an entry's emails to all its recipients.
     func removeAll(of id: CaseID, entry: UInt64) throws(StoreError) {
         try sql.run("DELETE FROM deliveries WHERE case_id = ? AND number = ?", id, entry)
     }
@@ -90,13 +91,13 @@ struct DeliveryTable {
     }
 }
 
-/// Counts the automatic mails sent to each address in the current hour. Addresses are stored only
+/// Counts the automatic emails sent to each address in the current hour. Addresses are stored only
 /// as hashes, because erasing a case does not clean this table.
 struct AutomaticEmailTable {
     let sql: SQLConnection
 
-    /// Counts one mail to the address. Returns false if the address has reached its limit. A mail
-    /// with a key gets a row of its own too, by which its retry is recognised.
+    /// Counts one email to the address. Returns false if the address has reached its limit. An
+    /// email with a key gets a row of its own too, by which its retry is recognised.
     func take(
         _ address: String,
         key: String,

@@ -2,7 +2,7 @@ import CaseModel
 import Primitives
 import ReplicaStore
 
-/// Lists refused incoming mails. Only the newest are kept, because an attacker who forges the help
+/// Lists refused incoming emails. Only the newest are kept, because an attacker who forges the help
 /// desk's address can cause an unlimited number of bounces.
 struct RejectedEmailTable {
     /// The maximum number of rows per shard.
@@ -12,7 +12,7 @@ struct RejectedEmailTable {
 
     let sql: SQLConnection
 
-    /// Records a refused incoming mail. Returns false if a mail with this `key` is already
+    /// Records a refused incoming email. Returns false if an email with this `key` is already
     /// recorded.
     func add(
         _ mail: RejectedEmailRecord,

@@ -5,7 +5,7 @@ import ReplicaStore
 /// The index of tags: one row for each tag of each case, in `cases_tags` or `archived_tags`.
 ///
 /// A row repeats the columns by which lists filter, so that a list of a common tag in a small queue
-/// reads no other case. Only the archive's rows hold times, so a comment changes no row.
+/// reads no other case. Only the archive's rows hold times, so a reply changes no row.
 struct TagTable {
     let sql: SQLConnection
 

@@ -26,7 +26,9 @@ extension ShardWriter {
         // the file is uploaded again.
         for file in command.attachments where try !files.isComplete(file) {
             return .answered(
-                .refused(.invalid(field: "files", reason: "one has expired: upload it again")),
+                .refused(
+                    .invalid(field: "attachments", reason: "one has expired: upload it again")
+                ),
                 remembered: false
             )
         }

@@ -249,7 +249,7 @@ extension ShardWriter {
         return try answer(count: UInt32(count), more: false)
     }
 
-    /// Begins a nightly archiving run. Advances the shard's time to the cutoff time `boundary`, so
+    /// Begins an archive run. Advances the shard's time to the cutoff time `boundary`, so
     /// that cases closed from now on are left for the next run.
     private func beginNight(_ night: UInt64, boundary: Timestamp) throws(StoreError) -> ShardResult
     {
@@ -262,13 +262,13 @@ extension ShardWriter {
             memory.state.nightBoundary = boundary
             memory.state.shardTime = max(memory.state.shardTime, boundary)
         }
-        // A repeated command for a nightly run leaves the stored cutoff time unchanged. New or
+        // A repeated command for an archive run leaves the stored cutoff time unchanged. New or
         // repeated, the response says whether cases remain to be archived.
         let more = try !cases.closed(before: memory.state.nightBoundary, limit: 1).isEmpty
         return try answer(count: 0, more: night == memory.state.night && more)
     }
 
-    /// Archives one batch of the cases that were closed before the nightly run's cutoff time.
+    /// Archives one batch of the cases that were closed before the archive run's cutoff time.
     private func archivePage(
         _ night: UInt64,
         boundary: Timestamp,
@@ -277,7 +277,7 @@ extension ShardWriter {
     ) throws(StoreError) -> ShardResult {
         guard let limit = pageLimit(limit) else { return Self.badLimit }
         guard night == memory.state.night, boundary == memory.state.nightBoundary else {
-            // The command is not for this shard's current nightly run. If it is for an earlier run,
+            // The command is not for this shard's current archive run. If it is for an earlier run,
             // report that nothing is left, because the current run archives those cases too.
             // Otherwise refuse it, because its run has not begun here.
             return night < memory.state.night

@@ -4,7 +4,7 @@ import ReplicaStore
 
 /// Looks up and stores the results of commands under their idempotency keys.
 extension ShardWriter {
-    /// Whether a command brings an incoming mail, chat or call. It may be delivered again weeks
+    /// Whether a command brings an incoming email, chat or call. It may be delivered again weeks
     /// later, so its key never expires. The actor may be the customer instead of the channel.
     static func isContact(_ command: CaseCommand, _ scope: IdempotencyScope) -> Bool {
         command.actor.role == .intake || scope.isContact

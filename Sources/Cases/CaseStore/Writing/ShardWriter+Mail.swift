@@ -2,13 +2,13 @@ import CaseModel
 import Primitives
 import ReplicaStore
 
-/// Tracks outgoing mails to customers and their delivery results.
+/// Tracks outgoing emails to customers and their delivery results.
 ///
-/// Before sending a mail, a node must commit the attempt to the Raft log. A former leader cannot
-/// commit, so it cannot start sending. Two nodes send the same mail only if one crashed or was
+/// Before sending an email, a node must commit the attempt to the Raft log. A former leader cannot
+/// commit, so it cannot start sending. Two nodes send the same email only if one crashed or was
 /// partitioned during its attempt.
 extension ShardWriter {
-    /// Queues a delivery for each outgoing mail of a command.
+    /// Queues a delivery for each outgoing email of a command.
     func sendMails(
         of step: CaseStep,
         isAwaited: Bool,
@@ -36,7 +36,8 @@ extension ShardWriter {
         }
     }
 
-    /// Grants a delivery attempt if the mail is due and no other sender has begun the same attempt.
+    /// Grants a delivery attempt if the email is due and no other sender has begun the same
+    /// attempt.
     func beginDelivery(
         _ id: CaseID,
         _ entry: UInt64,
@@ -117,7 +118,7 @@ extension ShardWriter {
         )
     }
 
-    /// Records a refused incoming mail. A redelivered mail is recorded only once.
+    /// Records a refused incoming email. A redelivered email is recorded only once.
     func refuse(_ mail: RejectedEmailRecord, under key: String) throws(StoreError) -> ShardResult {
         let isNew = try RejectedEmailTable(sql: sql).add(
             mail,
@@ -128,7 +129,7 @@ extension ShardWriter {
         return try answer(isNew)
     }
 
-    /// Schedules failed mails for an immediate retry. Attempts in flight are not affected.
+    /// Schedules failed emails for an immediate retry. Attempts in flight are not affected.
     func retryDeliveries(of id: CaseID?, limit: Int) throws(StoreError) -> ShardResult {
         let now = memory.state.shardTime
         let failed = try deliveries.failed(of: id, after: now, limit: limit)

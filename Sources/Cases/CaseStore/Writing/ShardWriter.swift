@@ -50,7 +50,7 @@ final class ShardWriter {
         var tallies: [TallyKey: Int64] = [:]
         /// True if this transaction erased a case or removed customer names from the feed.
         var hasErased = false
-        /// True if this transaction wrote a file or a large mail.
+        /// True if this transaction wrote a file or a large email.
         var hasFiles = false
     }
 

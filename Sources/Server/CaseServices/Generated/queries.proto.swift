@@ -1009,7 +1009,7 @@ package struct StoredChunk: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Reads the result stored under the idempotency key of an incoming mail, chat or call.
+/// Reads the result stored under the idempotency key of an incoming email, chat or call.
 package struct ReadKey: Hashable, Sendable, ProtoMessage {
     package var scope: IdempotencyScope
     /// If true, reads the key of a client's command instead.
@@ -1034,7 +1034,7 @@ package struct ReadKey: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Reads the ID of the case to which the mail, chat or call with this key was added.
+/// Reads the ID of the case to which the email, chat or call with this key was added.
 package struct ReadClaim: Hashable, Sendable, ProtoMessage {
     package var key: String
     package var channel: UserID
@@ -1096,7 +1096,7 @@ package struct ReadContactLines: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Reads the latest mail sent from the cases of the given requesters.
+/// Reads the latest email sent from the cases of the given requesters.
 package struct ReadLatestMail: Hashable, Sendable, ProtoMessage {
     /// The addresses to match, in lower case. Empty matches all.
     package var addresses: [String]
@@ -1140,7 +1140,7 @@ package struct ReadLatestMail: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Lists one shard's refused mails, for which no case was created.
+/// Lists one shard's refused emails, for which no case was created.
 package struct ListRejectedEmails: Hashable, Sendable, ProtoMessage {
     package var limit: Int
     /// Leaves out the emails that arrived later.
@@ -1223,14 +1223,14 @@ package struct ReadFeedBounds: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Reads the text to mail to the customer for a history entry. Returns nil if the entry has no
-/// outgoing mail or was erased.
+/// Reads the text to email to the customer for a history entry. Returns nil if the entry has no
+/// outgoing email or was erased.
 package struct ReadOutboundMessage: Hashable, Sendable, ProtoMessage {
     package var id: CaseID
     package var entry: UInt64
     package var copy: UInt32
     /// The staff member who wants a preview. Then entry 0 selects the latest reply, and a reply that
-    /// was not mailed counts too.
+    /// was not emailed counts too.
     package var viewer: Actor?
 
     package init(
@@ -1260,7 +1260,7 @@ package struct ReadOutboundMessage: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A message to a customer, with the case data needed to compose the mail.
+/// A message to a customer, with the case data needed to compose the email.
 package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var record: CaseRecord
@@ -1413,13 +1413,13 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
         get { box.value.copy }
         _modify { Box.makeUnique(&box); yield &box.value.copy }
     }
-    /// The addresses to which the customer sent the mail that this one replies to. They are needed
+    /// The addresses to which the customer sent the email that this one replies to. They are needed
     /// because a queue may have several addresses.
     package var writtenTo: [String] {
         get { box.value.writtenTo }
         _modify { Box.makeUnique(&box); yield &box.value.writtenTo }
     }
-    /// The Message-IDs of the case's earlier mails that the customer knows, oldest first.
+    /// The Message-IDs of the case's earlier emails that the customer knows, oldest first.
     package var references: [String] {
         get { box.value.references }
         _modify { Box.makeUnique(&box); yield &box.value.references }
@@ -1435,7 +1435,7 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
         get { box.value.isAutomatic }
         _modify { Box.makeUnique(&box); yield &box.value.isAutomatic }
     }
-    /// True if an AI agent wrote the mail.
+    /// True if an AI agent wrote the email.
     package var isByAI: Bool {
         get { box.value.isByAI }
         _modify { Box.makeUnique(&box); yield &box.value.isByAI }
@@ -1450,7 +1450,7 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
         get { box.value.language }
         _modify { Box.makeUnique(&box); yield &box.value.language }
     }
-    /// The forwarded message, if this mail forwards one to a third party.
+    /// The forwarded message, if this email forwards one to a third party.
     package var forwarded: ForwardedMessage? {
         get { box.value.forwarded }
         _modify { Box.makeUnique(&box); yield &box.value.forwarded }
@@ -1522,7 +1522,7 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
     package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 }
 
-/// Lists one shard's mails that await delivery.
+/// Lists one shard's emails that await delivery.
 package struct ListOutbox: Hashable, Sendable, ProtoMessage {
     package var limit: Int
     /// The sort key of the last email of the previous page: its time, case, entry and recipient. Empty
@@ -1978,9 +1978,9 @@ package struct ReadSuspendedSize: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Counts the mails and timers that are paused after the cluster was restored from a backup.
+/// Counts the emails and timers that are paused after the cluster was restored from a backup.
 package struct CountHeld: Hashable, Sendable, ProtoMessage {
-    /// Mails created up to this time were written before the restore.
+    /// Emails created up to this time were written before the restore.
     package var latest: Timestamp
     package var now: Timestamp
 

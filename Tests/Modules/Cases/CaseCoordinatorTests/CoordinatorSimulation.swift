@@ -28,7 +28,7 @@ struct CoordinatorSimulation {
     var shards: [NaiveShard]
     var zone = ZoneRules.utc
     var isFaulty = false
-    /// Replaces the limit of each sweep and of each page of the nightly job.
+    /// Replaces the limit of each sweep and of each page of the archive run.
     var pageMax: UInt32 = 500
     var presence = PresenceTimes()
     /// The milliseconds elapsed since the start, without clock error.

@@ -132,7 +132,7 @@ import Testing
 }
 
 @Suite(.short) struct CoordinatorFailoverTests {
-    /// Goal: despite losses and failovers, each case closes once and not early, and nightly jobs
+    /// Goal: despite losses and failovers, each case closes once and not early, and archive runs
     /// run in order and only once. All work completes after the faults end.
     /// Method: inject losses, delays, elections, stale coordinators and clock jumps, then run
     /// without faults.
@@ -161,7 +161,7 @@ import Testing
         }
         world.isFaulty = false
         world.elect()
-        // Run without faults for 50 s to clear the backlog before counting nightly jobs. With a
+        // Run without faults for 50 s to clear the backlog before counting archive runs. With a
         // backlog, a job can take so long that the next one is skipped.
         world.run(milliseconds: 50_000)
         let calm = world.cluster.state.nextNightNumber
@@ -329,7 +329,7 @@ import Testing
         #expect(coordinator.step(.shardAnswered(gone.attemptID, page)) == [])
     }
 
-    /// Goal: `beginNight` is sent again to a shard that does not know of the current nightly job.
+    /// Goal: `beginNight` is sent again to a shard that does not know of the current archive run.
     @Test func beginNightIsResentToAShardThatLostIt() throws {
         var cluster = TestCluster.founded(shards: 1)
         cluster.advance(.days(2))
@@ -365,7 +365,7 @@ import Testing
         return try ZoneRules(tzif: ZoneFiles.build(offsets: [3_600, 7_200], footer: footer))
     }
 
-    /// Goal: the nightly job runs exactly once per calendar day and on time, across both daylight
+    /// Goal: the archive run runs exactly once per calendar day and on time, across both daylight
     /// saving transitions.
     /// Method: simulate the seconds around each job for a year, with occasional failovers.
     @Test(arguments: ["00:00", "02:00", "02:30", "03:00", "23:45"])
@@ -397,7 +397,7 @@ import Testing
         #expect(gaps.allSatisfy { (22...25).contains($0) })
     }
 
-    /// Goal: missed nightly jobs are combined into a single job that runs immediately and only
+    /// Goal: missed archive runs are combined into a single job that runs immediately and only
     /// once.
     @Test func missedNightlyJobsRunAsOne() throws {
         let zone = try Self.stockholm()
@@ -420,7 +420,7 @@ import Testing
         #expect(world.cluster.state.lastArchiveRun?.number == 1)
     }
 
-    /// Goal: after a failover, the new coordinator finishes the interrupted run of the nightly job.
+    /// Goal: after a failover, the new coordinator finishes the interrupted run of the archive run.
     /// The run keeps its sequence number and cutoff time.
     @Test func nightlyJobResumesAfterFailover() throws {
         var world = CoordinatorSimulation(seed: 3, shardCount: 30, schedule: "every 60s")
@@ -441,7 +441,7 @@ import Testing
         #expect(same.boundary == night.boundary && same.finishedAt != nil)
     }
 
-    /// Goal: after a schedule change, the nightly job continues from its last cutoff time, so no
+    /// Goal: after a schedule change, the archive run continues from its last cutoff time, so no
     /// period is processed twice.
     @Test func aChangedScheduleRunsNothingTwice() throws {
         var world = CoordinatorSimulation(seed: 1, shardCount: 1, schedule: "every 5s")

@@ -320,7 +320,7 @@ final class ReplicaGroup {
 }
 
 extension ShardCommand {
-    /// Returns a command that reserves a mail's key. It is a convenient test write, because it is
+    /// Returns a command that reserves an email's key. It is a convenient test write, because it is
     /// small and needs no existing case.
     static func claim(_ key: String) -> ShardCommand {
         let hash = SHA256Digest(hashing: Array(key.utf8))

@@ -276,7 +276,7 @@ struct RandomLog {
         return .recordClaim(key: key, channel: People.mail.id, caseID: record.id)
     }
 
-    /// Returns a random mail delivery command. Most refer to a mail that is waiting to be sent.
+    /// Returns a random email delivery command. Most refer to an email that is waiting to be sent.
     /// Some refer to a delivery attempt that is outdated or never started.
     private mutating func drawDelivery() -> ShardCommand {
         let address = pick([People.kim, People.lee]).id.rawValue

@@ -191,7 +191,7 @@ final class ShardFixture {
         if case .intact(_, let count) = try read({ try $0.verify(id) }) { count } else { nil }
     }
 
-    /// Runs the first nightly job, which archives the cases that were closed before `boundary`.
+    /// Runs the first archive run, which archives the cases that were closed before `boundary`.
     func archive(before boundary: Timestamp) throws {
         try apply(.beginNight(epoch: firstEpoch, night: 1, boundary: boundary))
         try apply(.archivePage(epoch: firstEpoch, night: 1, boundary: boundary, limit: 10))

@@ -37,7 +37,7 @@ final class TimerCheck {
     /// the customer.
     private var silences: [CaseID: (since: Timestamp, isToRemind: Bool)] = [:]
     private var closedAt: [CaseID: Timestamp] = [:]
-    /// The saved timers of cases in the bin. They apply again if a case is restored.
+    /// The saved timers of cases in the trash. They apply again if a case is restored.
     private var binned: [CaseID: (status: CaseStatus?, due: Timestamp?, closedAt: Timestamp?)] = [:]
     /// The timers of cases that were moved to another queue. They are needed again if a move is
     /// undone.
@@ -64,7 +64,7 @@ final class TimerCheck {
     ///
     /// Case timers are allowed extra time. A shard's notification about a timer can be lost during
     /// a coordinator failover, and the new coordinator then finds the timer only at its next poll.
-    /// The nightly job gets no extra time, because its state is persisted.
+    /// The archive run gets no extra time, because its state is persisted.
     func late(at now: Timestamp, calm: Timestamp) -> String? {
         let archivedBy = TimeSpan(milliseconds: world.options.nightSeconds * 1_000)
         for (id, time) in closedAt.sorted(by: { $0.key < $1.key }) where !archived.contains(id) {
@@ -126,8 +126,8 @@ final class TimerCheck {
         }
     }
 
-    /// Checks that no agent is assigned more cases than their maximum. A case does not count if it
-    /// became active again because the customer wrote.
+    /// Checks that no agent is assigned more cases than their case limit. A case does not count if
+    /// it became active again because the customer wrote.
     private func note(_ item: FeedItem, isGiven: Bool) {
         if [.open, .parked, .pending, .resolved].contains(item.after.status) {
             rings.remove(item.caseID)
@@ -226,7 +226,7 @@ final class TimerCheck {
     }
 
     /// Records a staff message to the customer, which is delivered either immediately or later by
-    /// mail.
+    /// email.
     private func said(_ command: CaseCommand, _ item: FeedItem) {
         if command.mail == nil {
             lastWords[item.caseID] = item.at
@@ -275,8 +275,8 @@ final class TimerCheck {
             settle(item)
         case (.delivered, .endDelivery(let result)):
             undelivered[item.caseID, default: 0] -= 1
-            // A delivered mail restarts the time that the customer has to reply. Exception: the
-            // case is resolved, and the mail was written before the solution was proposed.
+            // A delivered email restarts the time that the customer has to reply. Exception: the
+            // case is resolved, and the email was written before the solution was proposed.
             let status = binned[item.caseID]?.status ?? item.after.status
             if status != .resolved || result.entry >= solutions[item.caseID] ?? 0 {
                 lastWords[item.caseID] = item.at

@@ -155,7 +155,7 @@ extension CaseBook {
 }
 
 extension FeedItem {
-    /// The model input for an automatic action (a timer, an offer or a mail delivery), or nil for
+    /// The model input for an automatic action (a timer, an offer or an email delivery), or nil for
     /// other actions.
     fileprivate var inputOfSystem: CaseInput? {
         switch action {

@@ -15,7 +15,7 @@ final class CaseBook {
     /// Commands that got no response, keyed by their position in the case's history. The final
     /// check looks up their outcome in the shard.
     private(set) var unknown: [CaseID: [Int: IdempotencyScope]] = [:]
-    /// The text of each comment or note that was sent, its case, and whether the cluster
+    /// The text of each reply or note that was sent, its case, and whether the cluster
     /// acknowledged it.
     private(set) var words: [(text: String, id: CaseID, isAcknowledged: Bool)] = []
     /// The commands that got a response. The cluster must refuse a different command that reuses

@@ -4,10 +4,10 @@ import Primitives
 import ReplicaStore
 import ShardRuntime
 
-/// Records incoming mails and their cases. Each mail must map to one case, however often it is
+/// Records incoming emails and their cases. Each email must map to one case, however often it is
 /// delivered.
 final class MailBook {
-    /// The maximum number of distinct mails. After that, only duplicates arrive.
+    /// The maximum number of distinct emails. After that, only duplicates arrive.
     private static let mailsMax = 12
 
     static let channel = UserID("channel:email")
@@ -18,8 +18,8 @@ final class MailBook {
 
         var contentHash: SHA256Digest { SHA256Digest(hashing: Array(key.utf8)) }
 
-        /// The idempotency scope for submitting this mail. It hashes `key` instead of the mail's
-        /// content, because intake has already checked that mails with the same `key` are
+        /// The idempotency scope for submitting this email. It hashes `key` instead of the email's
+        /// content, because intake has already checked that emails with the same `key` are
         /// identical.
         var scope: IdempotencyScope {
             IdempotencyScope(
@@ -37,7 +37,7 @@ final class MailBook {
 
     init(_ world: World) { self.world = world }
 
-    /// Returns the next incoming mail, which is either new or a duplicate.
+    /// Returns the next incoming email, which is either new or a duplicate.
     func next(words: String, _ world: World) -> Mail {
         if !mails.isEmpty, mails.count >= Self.mailsMax || world.chance(50) {
             return world.pick(mails)
@@ -50,7 +50,7 @@ final class MailBook {
         return mail
     }
 
-    /// Records the case ID that was returned for a mail.
+    /// Records the case ID that was returned for an email.
     func taken(_ mail: Mail, _ id: CaseID) {
         if let known = cases[mail.key], known != id {
             world.fail("mail \(mail.key) went to \(known) and to \(id)")
@@ -58,7 +58,7 @@ final class MailBook {
         cases[mail.key] = id
     }
 
-    /// Checks that the case ID stored for each mail equals the ID that was returned to the client.
+    /// Checks that the case ID stored for each email equals the ID that was returned to the client.
     func check() {
         for mail in mails {
             guard let id = cases[mail.key] else { continue }

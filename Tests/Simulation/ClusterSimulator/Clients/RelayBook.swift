@@ -4,16 +4,16 @@ import Primitives
 import ReplicaStore
 import ShardRuntime
 
-/// Records the outgoing mails that the simulated mail relay accepted, and checks them when the
+/// Records the outgoing emails that the simulated email relay accepted, and checks them when the
 /// simulation ends. Every agent reply must have been sent, or have a delivery failure recorded on
-/// its case. Every sent mail must match an entry in a case's history.
+/// its case. Every sent email must match an entry in a case's history.
 final class RelayBook {
     private unowned let world: World
     private var taken: [CaseID: [UInt64: String]] = [:]
 
     init(_ world: World) { self.world = world }
 
-    /// Records that the relay accepted a mail.
+    /// Records that the relay accepted an email.
     func take(_ id: CaseID, _ entry: UInt64, _ text: String) {
         if let known = taken[id]?[entry], known != text {
             world.fail("case \(id): the mail of entry \(entry) left with two texts")
@@ -21,7 +21,7 @@ final class RelayBook {
         taken[id, default: [:]][entry] = text
     }
 
-    /// Describes a mail that still has to be sent, or nil if there is none.
+    /// Describes an email that still has to be sent, or nil if there is none.
     var unfinished: String? {
         for group in world.groups {
             guard let leader = world.leader(of: group) as? ReplicaHost<CheckedShard>,

@@ -1,9 +1,9 @@
 import CaseModel
 import Primitives
 
-/// Simulates a node's mail intake. A mail may arrive several times, through any client.
+/// Simulates a node's email intake. An email may arrive several times, through any client.
 ///
-/// Intake has three steps: register the mail's key, create the case, and store the case ID under
+/// Intake has three steps: register the email's key, create the case, and store the case ID under
 /// the key. An attempt may stop after any step. The next attempt starts again from the first step.
 extension SimulatedClient {
     /// The timeout for one step, in microseconds.
@@ -13,7 +13,7 @@ extension SimulatedClient {
         let mail = world.mails.next(words: nextWords(), world)
         var command = mail.command
         command.claim = ContactClaim(key: mail.key, contentHash: mail.contentHash)
-        // Intake submits a mail in one command if it can, and else in three steps.
+        // Intake submits an email in one command if it can, and else in three steps.
         guard world.chance(70) else { return claim(mail) }
         let from = Int64(world.steps)
         attempt(

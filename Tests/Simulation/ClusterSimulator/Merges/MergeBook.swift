@@ -16,7 +16,7 @@ final class MergeBook {
         let customer: Actor
         var status: CaseStatus
         var target: CaseID?
-        /// The cases that this one has a link to, each with the number of their customer's comments
+        /// The cases that this one has a link to, each with the number of their customer's replies
         /// at the time of the link.
         var sources: [CaseID: Int] = [:]
         var comments = 0
@@ -24,7 +24,7 @@ final class MergeBook {
         var takesComments: Bool { status.isLive || status == .resolved }
     }
 
-    /// A customer's comment.
+    /// A customer's reply.
     struct Comment {
         /// The book's counts when it was sent.
         let reroutes: Int
@@ -41,7 +41,7 @@ final class MergeBook {
     /// The keys of merges and undos that took effect, and of those whose caller was told otherwise.
     private var doneKeys: Set<String> = []
     private var refusedKeys: Set<String> = []
-    /// The number of changes so far that can send a comment another way, and of the undos and
+    /// The number of changes so far that can send a reply another way, and of the undos and
     /// erasures among them.
     private var reroutes = 0
     private var undos = 0
@@ -122,7 +122,7 @@ final class MergeBook {
                 world.fail("the receipt for \(customer.id) tells of another customer's case")
             }
         }
-        // If nothing has changed since the comment was sent, it had exactly one way to go.
+        // If nothing has changed since the reply was sent, it had exactly one way to go.
         let chain = chain(from: id)
         guard comment.reroutes == reroutes, let end = chain.last,
             !chain.contains(where: { cases[$0]?.status == .deleted })
@@ -225,7 +225,7 @@ final class MergeBook {
         }
     }
 
-    /// The texts of the customers' comments that a case has got, sorted.
+    /// The texts of the customers' replies that a case has got, sorted.
     func comments(in id: CaseID) -> [String] {
         comments.flatMap { text, comment in comment.cases.filter { $0 == id }.map { _ in text } }
             .sorted()

@@ -5,7 +5,7 @@ import Primitives
 import ReplicaStore
 
 /// A client's command, on a node that performs the server's steps for merges: `CaseMerger`, and
-/// `MergedReplyRoute` for a customer whose case has refused their comment.
+/// `MergedReplyRoute` for a customer whose case has refused their reply.
 ///
 /// A step that fails ends the call, and the client repeats it with the same key, perhaps on another
 /// node and while the first one still works on it.

@@ -6,7 +6,7 @@ import Primitives
 import ReplicaStore
 import ShardRuntime
 
-/// A simulated mail relay that accepts most mails after a delay and refuses some.
+/// A simulated email relay that accepts most emails after a delay and refuses some.
 ///
 /// `@unchecked Sendable`: the simulation is single-threaded.
 final class SimulatedCarrier: MailTransport, @unchecked Sendable {

@@ -98,7 +98,7 @@ package struct WorldOptions: Sendable {
     var rollsDiskBack = false
     /// Whether an agent who owns cases is removed from the directory.
     var assigneeLeaves = false
-    /// Whether staff replies are sent by mail.
+    /// Whether staff replies are sent by email.
     var sendsMail = false
     /// Whether clients also chat and schedule replies. No world that gives cases out does, because
     /// their offers would take capacity that `TimerCheck` does not count.

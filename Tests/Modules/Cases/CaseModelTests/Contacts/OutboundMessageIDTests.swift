@@ -3,8 +3,8 @@ import Primitives
 import TestTraits
 import Testing
 
-/// Goal: the Message-ID of an outgoing mail can't be forged. A reply that contains it therefore
-/// proves that its sender received the mail.
+/// Goal: the Message-ID of an outgoing email can't be forged. A reply that contains it therefore
+/// proves that its sender received the email.
 @Suite(.short) struct OutboundMessageIDTests {
     private let secret = [UInt8](repeating: 7, count: 32)
     private let sent = OutboundMessageID(caseID: Fixture.id, entry: 4, incarnation: 1)

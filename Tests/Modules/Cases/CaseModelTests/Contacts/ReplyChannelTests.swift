@@ -100,7 +100,7 @@ import Testing
         }
         let open = CaseMachine.actions(openTo: Fixture.Who.assignee.actor, on: record)
         #expect(!open.contains(.reply) && !open.contains(.requestInfo) && open.contains(.note))
-        // If the agent has spoken with the customer, the case can be resolved without a mail.
+        // If the agent has spoken with the customer, the case can be resolved without an email.
         record.hasSpoken = true
         let solution = CaseAction.resolve(note: "Told her to restart it.", message: "")
         #expect(step(record, solution, by: .assignee).value?.record.status == .resolved)

@@ -36,7 +36,7 @@ import Testing
         )
     }
 
-    /// A requester can change a case's mail address only to one of their verified addresses.
+    /// A requester can change a case's email address only to one of their verified addresses.
     /// Otherwise an attacker who signs in as the customer could redirect the replies.
     @Test func requesterCanSwitchOnlyToAVerifiedAddress() throws {
         let open = Fixture.record(.open)
@@ -61,8 +61,8 @@ import Testing
         }
     }
 
-    /// A customer who opens a case through the link in a mail gets only limited rights, because
-    /// mails are easily forwarded.
+    /// A customer who opens a case through the link in an email gets only limited rights, because
+    /// emails are easily forwarded.
     @Test func mailLinkGrantsOnlyLimitedRights() throws {
         let solved = Fixture.record(.resolved)
         let link = Fixture.Who.link
@@ -145,7 +145,7 @@ import Testing
         #expect(step?.record.firstResponseAt == nil)
     }
 
-    /// If a third party replies to one of our mails, the status changes as if the customer had
+    /// If a third party replies to one of our emails, the status changes as if the customer had
     /// replied. The message is still attributed to the third party.
     @Test func thirdPartyReplyToOurMailActsLikeACustomerReply() throws {
         let word = CaseAction.reply(CaseMessage(text: "No!", from: "ann@home.example"))
@@ -156,7 +156,7 @@ import Testing
         #expect(step.record.lastMessage?.from == UserID("ann@home.example"))
         #expect(step.record.lastMessage?.fromCustomer == true)
         #expect(step.events.first?.isInternal == true)
-        // Replying to a mail grants access only to that mail's case.
+        // Replying to an email grants access only to that email's case.
         var channel = Fixture.Who.correspondent.actor
         channel.onlyCase = Fixture.otherID
         let elsewhere = CaseMachine.step(
@@ -167,8 +167,8 @@ import Testing
         #expect(elsewhere.refusal == .notFound)
     }
 
-    /// A case that waits for an external party reopens when mail arrives from that party's address.
-    /// This must not happen if the sender is marked as forged.
+    /// A case that waits for an external party reopens when email arrives from that party's
+    /// address. This must not happen if the sender is marked as forged.
     @Test func forgedReplyFromTheAwaitedPartyKeepsTheStatus() {
         var record = Fixture.record(.pending)
         record.pendingReason = .external(party: "help@c.example", reason: "r")

@@ -77,7 +77,7 @@ import Testing
         #expect(try !assign(record).isRinging)
     }
 
-    /// An agent must explicitly accept an assigned chat, which is "ringing" until then. Mails and
+    /// An agent must explicitly accept an assigned chat, which is "ringing" until then. Emails and
     /// calls do not ring.
     @Test func onlyChatsRing() throws {
         for channel in CaseChannel.allCases {

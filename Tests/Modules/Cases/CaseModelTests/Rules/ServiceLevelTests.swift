@@ -3,7 +3,7 @@ import Primitives
 import TestTraits
 import Testing
 
-/// Tests service level deadlines and when a case counts as late.
+/// Tests SLA deadlines and when a case counts as late.
 @Suite(.short) struct ServiceLevelTests {
     private static let service = QueueService(levels: [
         ServiceLevel(.firstResponse, within: .seconds(1_000)),
@@ -139,7 +139,7 @@ import Testing
             counts.append([sum.slaTargets, sum.slaMet])
         }
         // Each pair is [targets counted, targets met] after one action above. The second action
-        // marks the first response as missed. `proposeSolution` meets two targets: the next response
+        // marks the first response as missed. `resolve` meets two targets: the next response
         // and the resolution. The rejection withdraws the resolution, and `close` is a new one.
         #expect(counts == [[0, 0], [1, 0], [1, 0], [1, 0], [3, 2], [2, 1], [3, 2]])
     }

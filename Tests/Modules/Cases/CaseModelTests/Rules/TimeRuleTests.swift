@@ -111,7 +111,7 @@ import Testing
         back.entryCount = before.entryCount
         back.auditHead = before.auditHead
         var expected = before
-        // Leave the service-level deadlines out of the comparison. Every change recomputes them, so
+        // Leave the SLA deadlines out of the comparison. Every change recomputes them, so
         // restoring the case does not bring back the old values.
         for clock in [\CaseRecord.answerClock, \.solutionClock] {
             expected[keyPath: clock] = nil

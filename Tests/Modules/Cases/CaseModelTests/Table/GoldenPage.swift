@@ -14,12 +14,12 @@
 /// - I: an integration of the team. Only `movesOfIntegration` lists it.
 /// - SYS: the system.
 /// - IN: a channel that submits a third party's message.
-/// - C: a channel that submits a third party's reply to an outgoing mail.
+/// - C: a channel that submits a third party's reply to an outgoing email.
 /// - E: a channel that submits the reply of the external party that the case waits for.
 /// - staff: A, O, B, S, AI, AIO and AI2.
 ///
 /// `R=` means that R may act and the status stays. `R>open` means that the status becomes open.
-/// `remind` and `no-answer` are tested on cases that got no reply, and `email-replies` on chats with
+/// `remind` and `no-reply` are tested on cases that got no reply, and `email-replies` on chats with
 /// an unseen reply. `report-call` is tested with a colleague's answer.
 /// `undo-merge` is tested on merged cases, and `receive-merge` with a customer who waits.
 ///
@@ -535,7 +535,7 @@ enum GoldenPage {
         return lines.joined(separator: "\n")
     }()
 
-    /// The requester's actions that are also allowed through the link in a mail.
+    /// The requester's actions that are also allowed through the link in an email.
     static let openToLink = "comment accept-solution reject-solution close rate"
 
     /// The roles that may create a case, and the status of the new case.

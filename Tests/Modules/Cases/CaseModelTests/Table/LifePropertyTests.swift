@@ -307,10 +307,10 @@ private struct Life {
         let hasEnded = [.closed, .archived, .deleted].contains(record.status)
         demand(record.mergedInto == nil || hasEnded, "a merged case that goes on", step)
         demand(before?.isErased != true, "a change of a tombstone", step)
-        let inTheBin: Set<ActionName> = [
+        let inTrash: Set<ActionName> = [
             .restore, .erase, .delivered, .deliveryFailed, .followQueue,
         ]
-        demand(before?.status != .deleted || inTheBin.contains(action), "in the bin", step)
+        demand(before?.status != .deleted || inTrash.contains(action), "in the trash", step)
         // An AI agent never resolves, closes or deletes a case.
         let ends: Set<CaseStatus> = [.resolved, .closed, .deleted]
         if role == .aiAgent, before?.status != record.status {

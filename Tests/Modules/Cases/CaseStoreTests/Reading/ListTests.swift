@@ -31,7 +31,7 @@ import Testing
         }
         var query = CaseQuery(scope: actors.randomElement(using: &random) ?? nil)
         query.sort = CaseSort.allCases.randomElement(using: &random) ?? .created
-        // Only staff may sort by service level deadline, by stage or as a queue is served.
+        // Only staff may sort by SLA deadline, by stage or as a queue is served.
         if query.scope?.role == .requester, [.due, .work, .queue].contains(query.sort) {
             query.sort = .created
         }

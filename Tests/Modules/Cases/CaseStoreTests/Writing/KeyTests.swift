@@ -7,7 +7,7 @@ import Testing
 @testable import CaseStore
 
 /// Tests that commands run exactly once. Covers idempotency keys and their expiry, and the
-/// deduplication of incoming mails, chats and calls.
+/// deduplication of incoming emails, chats and calls.
 @Suite(.short) struct KeyTests {
     @Test func repeatedKeyReturnsTheFirstResultWithoutEffect() throws {
         let fixture = try ShardFixture()

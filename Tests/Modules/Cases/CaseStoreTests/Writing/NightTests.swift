@@ -6,7 +6,7 @@ import Testing
 
 @testable import CaseStore
 
-/// Tests the nightly archiving job and the compact rows that it writes. Each case closed before the
+/// Tests the archive run and the compact rows that it writes. Each case closed before the
 /// job's cutoff time (`boundary`) is archived exactly once.
 @Suite(.short) struct NightTests {
     private let fixture: ShardFixture
@@ -69,7 +69,7 @@ import Testing
         let boundary = noon + .seconds(30)
         #expect(try begin(1, boundary) == .swept(count: 0, more: true, nextDueAt: nil))
         #expect(fixture.store.shardTime == boundary)
-        // Starting the nightly job moved the shard's time forward to the cutoff (`boundary`). A
+        // Starting the archive run moved the shard's time forward to the cutoff (`boundary`). A
         // case closed now gets that time, so it is not before the cutoff and this run does not
         // archive it.
         let late = try close()
@@ -89,7 +89,7 @@ import Testing
         let boundary = noon + .seconds(30)
         _ = try begin(1, boundary)
         _ = try archive(1, boundary, limit: 2)
-        // Starting the same nightly run again does not change its cutoff time (`boundary`).
+        // Starting the same archive run again does not change its cutoff time (`boundary`).
         let moved = noon + .seconds(90)
         _ = try begin(1, moved)
         #expect(fixture.store.state.nightBoundary == boundary)

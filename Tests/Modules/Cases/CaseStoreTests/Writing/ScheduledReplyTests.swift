@@ -88,7 +88,7 @@ import Testing
         #expect(try entries(id, forStaff: false).allSatisfy { !"\($0.event)".contains("depot") })
         let record = try fixture.record(id)
         #expect(try !"\(fixture.read { try $0.texts(of: record) })".contains("note.txt"))
-        // The nightly run removes the uploads that no command has used.
+        // The archive run removes the uploads that no command has used.
         try sweep(at: due - TimeSpan(milliseconds: 1))
         try fixture.archive(before: fixture.log.now)
         #expect(try sent(id).isEmpty && fixture.record(id).firstResponseAt == nil)

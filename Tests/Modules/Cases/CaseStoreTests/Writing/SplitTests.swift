@@ -10,7 +10,7 @@ import Testing
     private let fixture: ShardFixture
     private let id: CaseID
 
-    /// Creates Kim's case, with Ben's mail as entry 2 and a note as entry 3.
+    /// Creates Kim's case, with Ben's email as entry 2 and a note as entry 3.
     init() throws {
         fixture = try ShardFixture()
         id = try fixture.succeed(People.kim, newCase()).id

@@ -132,7 +132,7 @@ import Testing
         #expect(try fixture.record(silent).status == .closed)
     }
 
-    /// Extending a service-level time limit also extends the deadlines of waiting cases. A case
+    /// Extending an SLA time limit also extends the deadlines of waiting cases. A case
     /// that has already missed its deadline stays late.
     @Test func changedServiceLevelAppliesToWaitingCases() throws {
         func target(_ hours: Int64, version: UInt64) throws {
