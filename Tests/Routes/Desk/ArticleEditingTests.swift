@@ -19,7 +19,7 @@ import Testing
             try await node.ctl("case reply \(id) 'Change the **fuse**.'", as: office.eva)
             let reply = try await node.ctl("case history \(id)", as: office.eva).having(
                 "kind",
-                "comment"
+                "reply"
             )[0]
             try await eva.visit("/new-article?case=\(id)&entry=\(reply["number"])")
             check(try require(eva.find("rich-text")["data-html"]), has: "<strong>fuse</strong>")
@@ -66,7 +66,7 @@ import Testing
             sam.see("Anybody can read it.", in: ".article-facts")
             try await sam.press("The AI agent may offer it")
             sam.see("word for word", in: ".article-facts")
-            check(try await node.ctl("article show \(name)")[0]["automatic"], is: true)
+            check(try await node.ctl("article show \(name)")[0]["ai_approved"], is: true)
             check(try await stored().text, has: "Still red")
 
             try await eva.visit("\(path)/question?case=\(id)&entry=1")
@@ -102,7 +102,7 @@ import Testing
             }
             func contents() async throws -> [String: [String: JSON]] {
                 var all: [String: [String: JSON]] = [:]
-                for name in try await node.ctl("article list").texts("name") {
+                for name in try await node.ctl("article list").texts("slug") {
                     all[name] = try await shown(name).members.filter {
                         !["version", "updated_at"].contains($0.key)
                     }
@@ -149,7 +149,7 @@ import Testing
             )
             try folder.write("\n# Återköp\n\n# Så gör du\n", to: "help/billing/Återköp.md")
             try folder.write(
-                "---\ntitle: 'It''s dark: why'\ntags:\n  - light\npublic: yes\nautomatic: true\nquestions:\n- Dark?\n---\nFuse.\n",
+                "---\ntitle: 'It''s dark: why'\ntags:\n  - light\npublic: yes\nai_approved: true\nquestions:\n- Dark?\n---\nFuse.\n",
                 to: "help/lamp.md"
             )
             try folder.write(String(repeating: "x", count: 17_000), to: "help/long.md")
@@ -162,7 +162,7 @@ import Testing
                 is: ["Återköp", "# Så gör du", false]
             )
             check(
-                try await shown("lamp").pick("title", "questions", "automatic"),
+                try await shown("lamp").pick("title", "questions", "ai_approved"),
                 is: ["It's dark: why", ["Dark?"], true]
             )
 

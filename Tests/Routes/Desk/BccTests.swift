@@ -6,7 +6,7 @@ import Testing
         try await withOffice { office, node in
             let (outbox, sam) = try await (office.openOutbox(), node.signIn("sam"))
             func recipients(of words: String) async throws -> [String] {
-                try await until("the outbox is empty") { try await node.ctl("mail list") == [] }
+                try await until("the outbox is empty") { try await node.ctl("email list") == [] }
                 let emails = try outbox.emails().filter { $0.text.hasPrefix(words) }
                 for email in emails {
                     // The folder writes the envelope as a header.

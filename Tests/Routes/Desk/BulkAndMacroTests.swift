@@ -102,7 +102,7 @@ import Testing
                     "case \(words) --idempotency-key run-\(number)",
                     as: eva
                 )[0]
-                check(receipt.pick("status", "key"), is: [run.status, "run-\(number)"])
+                check(receipt.pick("status", "idempotency_key"), is: [run.status, "run-\(number)"])
             }
             try await node.ctl(
                 "case macro \(id) Move --idempotency-key late",
@@ -120,7 +120,7 @@ import Testing
             }
             check(try await node.ctl("case history \(id)", as: eva), is: history)
             check(
-                history.having("kind", "comment").texts("text"),
+                history.having("kind", "reply").texts("text"),
                 is: [ask, ask, move, ask, "Fixed.", "Fixed."]
             )
         }

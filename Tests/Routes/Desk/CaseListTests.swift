@@ -7,7 +7,8 @@ import Testing
 
 @Suite(.short) struct CaseListTests {
     private static let views = [
-        "mine", "waiting", "all", "due", "help", "bin", "solved", "assignee.eva", "queue.phones",
+        "mine", "unassigned", "all", "due", "alerts", "trash", "resolved", "assignee.eva",
+        "queue.phones",
         "all;sort=newest", "all;tag=vip;sort=oldest",
         "all;priority=urgent;sort=updated", "all;channel=email", "queue.support;status=pending",
         "all;queue=support;assignee=eva",

@@ -63,7 +63,7 @@ import Testing
             let taken = try await number(of: office.cases[0], office).digits
             let calls: [(String, JSON)] = [
                 ("Cases/Get", [:]), ("Cases/ListEntries", [:]),
-                ("Cases/Execute", ["comment": ["text": "Hello"]]),
+                ("Cases/Execute", ["reply": ["text": "Hello"]]),
             ]
             for caller in [outsider, customer, node.admin] {
                 for (call, fields) in calls {

@@ -135,7 +135,7 @@ import Testing
             let notation =
                 /(?:channel|mailto|tel|visitor|unverified):|\((?:visitor|agent|bot)\)|→|ai-agent|user|[a-z]_[a-z]/
             let ((chat, call), email) = try await (chatAndCall(office), office.open("Dark"))
-            try await node.ctl("reply set Thanks --text 'Thank you, {customer}!'")
+            try await node.ctl("saved-reply set Thanks --text 'Thank you, {customer}!'")
             let (eva, sam, admin) = try await (
                 node.signIn("eva"), node.signIn("sam"), node.signIn("admin")
             )

@@ -17,7 +17,7 @@ import Testing
                 )
                 let email = try await outbox.email { $0.text.contains("See if it \(answer).") }
                 try await until("the delivery is recorded") {
-                    try await office.shown(id)["due_at"] != .null
+                    try await office.shown(id)["next_timer_at"] != .null
                 }
                 let before = try await office.shown(id)["version"]
                 let links = email.text.split(separator: "\n").filter { $0.contains("#ccl_") }
@@ -130,12 +130,12 @@ import Testing
             let stream = try await eva.follow(["mine"])
             try await kim.open(link: bad)
             check(try kim.find("[name=rating][checked]").value, is: "2")
-            check(try await office.shown(id)["survey"], is: .null)
+            check(try await office.shown(id)["satisfaction_rating"], is: .null)
             try await kim.press("Send rating", ["text": "Slow"])
             try await kim.click("Change your rating")
             try await kim.press("Send rating", ["rating": "1"])
             check(
-                try await office.shown(id).pick("status", "survey"),
+                try await office.shown(id).pick("status", "satisfaction_rating"),
                 is: ["resolved", ["rating": 1, "text": "Slow"]]
             )
             kim.see(["No, I still need help", "Yes, this solved it"], in: ".pairs button")
@@ -151,7 +151,7 @@ import Testing
 
             try await kim.open(link: resolve("A new bulb.", choosing: "Very good"))
             try await kim.press("Send rating")
-            check(try await office.shown(id)["survey"]["rating"], is: 5)
+            check(try await office.shown(id)["satisfaction_rating"]["rating"], is: 5)
             check(try await office.shown(id)["status"], is: "resolved")
         }
     }
@@ -215,7 +215,10 @@ import Testing
             check(try error(of: "rating"), is: "Choose a rating.")
             try await kim.press("Send rating", ["rating": "5"])
             kim.see("Thank you for your rating.", in: "#answer")
-            check(try await office.shown(id)["survey"], is: ["rating": 5, "text": "Quick work"])
+            check(
+                try await office.shown(id)["satisfaction_rating"],
+                is: ["rating": 5, "text": "Quick work"]
+            )
             check(kim.html, lacks: "CaseCluster")
         }
     }

@@ -7,7 +7,7 @@ import Testing
     @Test func theServerRendersWhatAnEditorShows() async throws {
         try await withOffice { office, node in
             let eva = try await node.signIn("eva")
-            try await node.ctl("reply set Steps --text '**Hi** {first_name} <b>'")
+            try await node.ctl("saved-reply set Steps --text '**Hi** {first_name} <b>'")
             try await node.ctl("queue set support --sla-target 'first_response 4h'")
             _ = try await office.open("Wrong invoice", in: eva)
             eva.see(1, of: "#composer rich-text textarea")

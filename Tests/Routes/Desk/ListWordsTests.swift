@@ -15,7 +15,7 @@ import Testing
             }
             let (first, second) = (office.cases[0], office.cases[1])
             node.advance(by: .seconds(5 * 3_600 + 60))
-            check(try await row(first, in: "waiting"), is: "waiting 5 h")
+            check(try await row(first, in: "unassigned"), is: "waiting 5 h")
             try await eva.visit("/desk/unassigned/\(second)")
             eva.see("waiting 5 h", in: "#moves")
             try await eva.visit("/search?q=broadband")
@@ -31,12 +31,12 @@ import Testing
             try await node.ctl("case reply \(second) Done", as: office.eva)
             check(try await row(second, in: "mine").hasPrefix("replied "))
 
-            try await node.set("sla", to: "first_response 4h")
+            try await node.set("sla-targets", to: "first_response 4h")
             let new = try await office.mail("With a target")
             node.advance(by: .minutes(30))
-            check(try await row(new, in: "waiting"), is: "due in 3 h")
+            check(try await row(new, in: "unassigned"), is: "due in 3 h")
             node.advance(by: .seconds(7 * 3_600))
-            check(try await row(new, in: "waiting"), is: "overdue 3 h")
+            check(try await row(new, in: "unassigned"), is: "overdue 3 h")
         }
     }
 

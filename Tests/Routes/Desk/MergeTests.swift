@@ -32,7 +32,7 @@ import Testing
             try await node.ctl("case escalate \(escalated) --to-supervisor Refund", as: eva)
             try await centre.ctl("case merge \(escalated) --into \(other)")
             try await node.ctl("case undo-merge \(escalated)", as: eva, refuses: "supervisor")
-            try await node.set("night", to: "every 1s")
+            try await node.set("archive-time", to: "every 1s")
             try await until("the merged case is archived") {
                 try await centre.get(escalated)["status"] == "archived"
             }
@@ -77,7 +77,7 @@ import Testing
             try await eva.reload()
             eva.see("Split into a new case", in: "#log button")
             try await eva.press("Remove from Cc")
-            check(try await office.shown(first)["copies"], is: [])
+            check(try await office.shown(first)["cc"], is: [])
         }
     }
 
@@ -93,7 +93,7 @@ import Testing
             let eva = try await node.signIn("eva")
             try await eva.visit("/desk/mine/\(call)")
             try await eva.press("Send replies to kofi@example.com")
-            check(try await office.shown(call)["requester"]["address"], is: "kofi@example.com")
+            check(try await office.shown(call)["requester"]["email"], is: "kofi@example.com")
         }
     }
 

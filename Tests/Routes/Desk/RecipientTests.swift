@@ -22,7 +22,7 @@ import Testing
                 ["Leave out cia@kund.example": "on", "text": "Press the button."]
             )
             check(
-                try await office.shown(id).pick("status", "copies"),
+                try await office.shown(id).pick("status", "cc"),
                 is: ["resolved", ["ben@kund.example"]]
             )
         }
@@ -57,7 +57,7 @@ import Testing
                 "From: ann@kund.example\nTo: landlord@house.example\nCc: ben@kund.example\n\nDark.",
                 office
             )
-            check(try await office.shown(sam.caseID)["copies"], is: [])
+            check(try await office.shown(sam.caseID)["cc"], is: [])
             sam.see(no: "Unverified sender", in: "#log")
 
             sam = try await open(
@@ -78,7 +78,7 @@ import Testing
             sam.see("Bo (bo@example.com)", in: "#log .note")
             let shown = try await office.shown(sam.caseID)
             check(shown["title"], is: "No light")
-            check(shown["requester"]["address"], is: "lou@kund.example")
+            check(shown["requester"]["email"], is: "lou@kund.example")
         }
     }
 

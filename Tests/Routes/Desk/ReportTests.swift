@@ -50,7 +50,7 @@ import Testing
 
     @Test func overdueCasesAndThoseDueSoonHaveTheirOwnLists() async throws {
         try await withCentre { centre, node in
-            try await node.set("zone", to: "Asia/Tokyo")
+            try await node.set("time-zone", to: "Asia/Tokyo")
             for (queue, time) in ["late": "1m", "soon": "40m", "later": "5h"] {
                 try await node.ctl("queue add \(queue) --sla-target 'first_response \(time)'")
             }
@@ -197,8 +197,8 @@ import Testing
         node.advance(by: .hours(5))
         try await node.ctl("case resolve \(ids[1]) Refunded.", as: sam)
         try await until("the third case is overdue") {
-            try await node.ctl("case history \(ids[2])", as: sam).having("field", "service-level")
-                .texts("new_value").contains("late")
+            try await node.ctl("case history \(ids[2])", as: sam).having("field", "sla")
+                .texts("new_value").contains("overdue")
         }
         node.advance(by: .days(7))
     }

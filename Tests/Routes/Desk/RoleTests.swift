@@ -15,7 +15,7 @@ import Testing
             rita.see("A little curt.", in: "#log")
             check(
                 try await office.shown(id)["review"],
-                is: ["mark": 5, "remarks": "A little curt."]
+                is: ["rating": 5, "comment": "A little curt."]
             )
 
             try await kim.visit("/my/\(id)")

@@ -48,7 +48,7 @@ import Testing
         "070-174 06 12": "call", "orange zeppelin": "sofa", "zepp": "sofa", "orange": "other sofa",
         #""spare leg""#: "sofa", #""leg spare""#: "", "turaadr": "soren", "from:ida": "call sofa",
         "from:ida strasse": "", "tag:outage": "sofa", "product:sofa": "sofa", "product:orange": "",
-        "orange queue:billing": "other", "orange kö:support": "sofa", "channel:call": "call",
+        "orange queue:billing": "other", "orange kö:support": "sofa", "channel:phone": "call",
         "orange status:closed": "", "orange after:2020-01-01": "other sofa",
         "orange before:2020-01-01": "", "orange after:9999-12-31": "", "orange -zeppelin": "other",
         #"orange -"spare leg""#: "other", #"orange -"leg spare""#: "other sofa",

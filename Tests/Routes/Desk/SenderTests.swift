@@ -21,8 +21,8 @@ import Testing
             let followUp = try await office.mail(from: "\(home)\nCc: eve@evil.example", on: id)
             let shown = try await office.shown(followUp)
             check(followUp != id)
-            check(shown["copies"] == [], "only Ann says who gets her answers")
-            check(shown["requester"]["address"], is: "ann@kund.example")
+            check(shown["cc"] == [], "only Ann says who gets her answers")
+            check(shown["requester"]["email"], is: "ann@kund.example")
             check(try await office.mail(from: home, on: id), is: followUp)
         }
     }
@@ -69,12 +69,12 @@ import Testing
         try await withOffice { office, node in
             let (eva, id) = try await mark(ben, "Add ben@kund.example as Cc", office)
             eva.see("ben@kund.example", in: "#people label.in")
-            check(try await office.shown(office.mail(on: id))["copies"], is: ["ben@kund.example"])
+            check(try await office.shown(office.mail(on: id))["cc"], is: ["ben@kund.example"])
             try await node.ctl(
                 "case reply \(id) 'For you alone.' --remove-cc ben@kund.example",
                 as: office.eva
             )
-            check(try await office.shown(office.mail(on: id))["copies"], is: [])
+            check(try await office.shown(office.mail(on: id))["cc"], is: [])
         }
     }
 
@@ -87,8 +87,8 @@ import Testing
                 to: "Ann <ann@kund.example>"
             )
             let shown = try await office.shown(id)
-            check(shown["requester"].pick("name", "address"), is: ["Ann", "ann@kund.example"])
-            check(shown.pick("is_unverified", "copies"), is: [true, ["lea@example.com"]])
+            check(shown["requester"].pick("name", "email"), is: ["Ann", "ann@kund.example"])
+            check(shown.pick("is_unverified", "cc"), is: [true, ["lea@example.com"]])
             let eva = try await node.signIn("eva")
             try await eva.visit("/desk/unassigned/\(id)")
             eva.see(["Lea (lea@example.com)"], in: "#log .entry:not(.event) > header > b")
@@ -101,17 +101,17 @@ import Testing
             try await office.openOutbox()
             let (lea, both) = ("lea@example.com", "ann@kund.example, eve@evil.example")
             let believed = try await office.mail(from: lea, to: both)
-            check(try await office.shown(believed)["copies"], is: ["lea@example.com"])
+            check(try await office.shown(believed)["cc"], is: ["lea@example.com"])
             try await node.ctl("settings set trusted-email-server mx.example.com")
             let unproved = try await office.mail(from: lea, to: both)
-            check(try await office.shown(unproved)["copies"], is: [])
+            check(try await office.shown(unproved)["cc"], is: [])
             let history = try await node.ctl("case history \(unproved)", as: office.sam)
             check(history[0]["is_unverified"], is: true)
             let verdict =
                 "Authentication-Results: mx.example.com; dmarc=pass header.from=example.com"
             let proved = try await office.mail(from: "\(lea)\n\(verdict)", to: both)
             check(
-                try await office.shown(proved)["copies"],
+                try await office.shown(proved)["cc"],
                 is: ["lea@example.com", "eve@evil.example"]
             )
         }
@@ -121,7 +121,7 @@ import Testing
         try await withOffice { office, node in
             func customer(from: String, to: String, _ header: String = "") async throws -> JSON {
                 let id = try await office.mail(from: from + header, to: to)
-                return try await office.shown(id)["requester"]["address"]
+                return try await office.shown(id)["requester"]["email"]
             }
             let (lea, ann) = ("lea@example.com", "ann@kund.example")
             check(try await customer(from: lea, to: "bo@example.com").text, is: lea)

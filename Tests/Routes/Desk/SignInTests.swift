@@ -51,7 +51,7 @@ import Testing
                 "agent set nils --email help+nils@example.com",
                 refuses: "used by queue default"
             )
-            let sent = try await node.ctl("agent invite nils --email-language sv", as: mia)[0]
+            let sent = try await node.ctl("agent invite nils --language sv", as: mia)[0]
             check(sent.pick("emailed", "secret"), is: [true, .null])
             let email = try await outbox.email { $0.recipient == "nils@example.com" }
             check(email.text, has: "Mia Ek har bjudit in dig")
@@ -239,7 +239,7 @@ import Testing
                 as: node.client(require(ann.cookies["session"]))
             )[0]["id"].text
             check(
-                try await node.ctl("case show \(id)", as: sam)[0]["requester"]["address"],
+                try await node.ctl("case show \(id)", as: sam)[0]["requester"]["email"],
                 is: "ann@kund.example"
             )
             try await ann.reload()

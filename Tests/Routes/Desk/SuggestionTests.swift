@@ -16,7 +16,7 @@ import Testing
             try await node.ctl("case reply \(id) 'Hello Kim!' --article refund", as: office.eva)
             let reply = try await node.ctl("case history \(id)", as: office.eva).having(
                 "kind",
-                "comment"
+                "reply"
             )[0]
             let link = "https://help.example.com/help/refund"
             check(

@@ -83,7 +83,7 @@ import Testing
             check(try await office.shown(id).pick("status", "assignee"), is: ["resolved", "eva"])
             check(try await office.said(id), is: [])
             let total = try await node.ctl("stats --total", as: office.sam)[0]
-            check(total.pick("thanks", "resolved"), is: [1, 0])
+            check(total.pick("no_reply_needed", "resolved"), is: [1, 0])
 
             node.advance(by: .days(8))
             try await until("it closes") {
@@ -148,8 +148,8 @@ import Testing
             "queue add billing --team billing --address billing@example.com --ai-agent --chats-only"
         )
         try await node.openOutbox()
-        try await node.set("sla", to: "first_response 4h, next_response 4h")
-        try await node.set("acknowledge", to: "on")
+        try await node.set("sla-targets", to: "first_response 4h, next_response 4h")
+        try await node.set("send-acknowledgement", to: "on")
         try await node.ctl(
             "article add fuse --public --ai-approved --title 'Change a fuse' --text 'Turn the lamp off, and change the fuse.' --question",
             Self.question

@@ -18,7 +18,7 @@ import Testing
             node.advance(by: .minutes(11))
             try await eva.wait(for: "Supervisor alert: reply overdue", in: "#moves")
             try await until("Bea's open page counts the alert") {
-                stream.text.contains(/id="count-help">[1-9]/)
+                stream.text.contains(/id="count-alerts">[1-9]/)
             }
             try await bea.click("Supervisor alerts", in: "#views")
             try await bea.click("Late already", in: "#cases")
@@ -104,7 +104,7 @@ import Testing
             try await eva.press("Available", in: "#availability")
             eva.see("Available", in: "#availability summary")
             try await sam.visit("/dashboard")
-            try await sam.wait(for: "All agents are at their maximum", in: "#board")
+            try await sam.wait(for: "All agents are at their case limit", in: "#board")
             try await eva.click("My cases")
             eva.see(2, of: "#cases li[id]")
             check(try await takeNext(eva, from: "mine"))

@@ -48,7 +48,7 @@ struct CollisionCheck {
             return isTransition || isExchange || (isWritten && (entry.kind == .reply || isNote))
         case .requester:
             return entry.version > seen && (isTransition || (isWritten && entry.kind == .reply))
-        // Show new mail from a third party before the user's text is submitted. Skip the help
+        // Show new email from a third party before the user's text is submitted. Skip the help
         // desk's automatic acknowledgements.
         case .intake:
             return entry.version > seen && isWritten && entry.kind == .reply

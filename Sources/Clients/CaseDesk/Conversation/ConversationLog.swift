@@ -225,7 +225,7 @@ struct ConversationLog {
             """
     }
 
-    /// Returns the side of the conversation that an entry belongs to. An incoming mail is never
+    /// Returns the side of the conversation that an entry belongs to. An incoming email is never
     /// `.ours`, because its sender can claim any address.
     private func side(of entry: Entry) -> Side {
         if entry.detail("automated") != nil { return .machine }
@@ -241,7 +241,7 @@ struct ConversationLog {
 
     private func isFromBeforeChange(_ entry: Entry) -> Bool { entry.number < customerChangedAt }
 
-    /// Warns of a mail that failed the sender check, or claims one of our addresses without proof,
+    /// Warns of an email that failed the sender check, or claims one of our addresses without proof,
     /// and of an unverified customer's message.
     private func warning(_ entry: Entry) -> HTML {
         guard entry.detail("sender_warning") != nil else {

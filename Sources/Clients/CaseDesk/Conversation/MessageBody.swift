@@ -37,8 +37,8 @@ struct MessageBody {
                 entry.html.contains("<img data-src=")
                 ? #"<small><a class="link" href="\#(path)/pictures" data-beside>\#(t("Load pictures from the internet (the sender may notice)"))</a></small>"#
                 : .nothing
-            // Let staff see the mail's plain-text version too, because it may say something
-            // different from the HTML. AI agents and forwarded mails use the plain text.
+            // Let staff see the email's plain-text version too, because it may say something
+            // different from the HTML. AI agents and forwarded emails use the plain text.
             let plain = entry.hasOriginalEmail ? fold(t("As plain text")) : .nothing
             return
                 #"<section class="text rich">\#(formatted())</section>\#(plain)\#(remote)\#(files)"#
@@ -90,7 +90,7 @@ struct MessageBody {
         return "\(blocks)"
     }
 
-    /// Renders a collapsed section that loads the mail's full plain text when it is expanded.
+    /// Renders a collapsed section that loads the email's full plain text when it is expanded.
     private func fold(_ title: String) -> HTML {
         #"<details class="quoted" id="text-\#(caseID)-\#(entry.number)" data-source="\#(path)/text"><summary>\#(title)</summary><p></p></details>"#
     }

@@ -2,7 +2,7 @@ import CaseClient
 import Translations
 import WebPages
 
-/// The menu below a third-party mail, with which staff classify its sender.
+/// The menu below a third-party email, with which staff classify its sender.
 struct SenderButtons {
     let t: Language
     let record: Case
@@ -68,7 +68,7 @@ struct SenderButtons {
             """
     }
 
-    /// Offers to make the sender of a mail that a colleague has forwarded the customer. The forward
+    /// Offers to make the sender of an email that a colleague has forwarded the customer. The forward
     /// then becomes internal, with the colleague's remark.
     private func originalSender(of entry: Entry) -> HTML {
         guard let address = entry.detail("forwarded_from"), record.allows(.update),

@@ -130,7 +130,7 @@ extension DeskRoutes {
             do {
                 let options = CaseCallOptions(idempotencyKey: values["key"], token: session.token)
                 let receipt = try await client.cases.execute(action, on: caseID, options: options)
-                // Only a merged case takes a comment and stays closed. The receipt names the case
+                // Only a merged case takes a reply and stays closed. The receipt names the case
                 // that goes on if the customer may read it.
                 if name == ActionName.reply.slug,
                     receipt.status == .closed || receipt.status == .archived

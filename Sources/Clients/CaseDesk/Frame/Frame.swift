@@ -28,7 +28,7 @@ enum Frame {
     }
 
     /// Returns the HTML attributes for storing drafts in the browser: the user's name and the
-    /// encryption key. A user who signed in through the link in a mail gets a separate set of
+    /// encryption key. A user who signed in through the link in an email gets a separate set of
     /// drafts.
     private static func keeper(of reader: User) -> HTML {
         let name = reader.onlyCase.isEmpty ? reader.name : "\(reader.name) \(reader.onlyCase)"

@@ -22,7 +22,7 @@ struct CaseRow {
     /// because the browser's script sets all three when it inserts the row.
     func html(in view: DeskView = .mine, rank: String = "", isOpen: Bool = false) -> HTML {
         let last = record.lastMessage ?? LastMessage()
-        // The format of `from` depends on the author. A third party has a plain mail address. A
+        // The format of `from` depends on the author. A third party has a plain email address. A
         // staff member in a chat has their chat name. A customer has their directory name or a URI
         // such as `mailto:ann@example.com`.
         let isNamed = last.from != record.requester.identity.rawValue && !last.from.contains(":")

@@ -116,7 +116,7 @@ struct Desk: Sendable {
                 $0.lists = lists(of: view, from: cursor)
                 Sidebar.ask(in: &$0, for: session.me)
             }
-            // Load the users only when needed. In a large contact centre, that list is bigger
+            // Load the users only when needed. In a large company, that list is bigger
             // than all other data on the page.
             $0.users = caseID != nil || view.isOfColleague || view.offers(.assignee)
             $0.caseIDText = caseID ?? ""

@@ -5,7 +5,7 @@ import WebPages
 
 /// Lets staff find a second case, compare the two, and choose the one that goes on.
 struct MergePage {
-    /// The longest search, in characters. At four bytes each it fits `ListRequest.words`.
+    /// The longest search, in characters. At four bytes each it fits `ListRequest.query`.
     static let wordsMax = 64
     /// The number of latest messages in the preview.
     private static let previewMax = 12
