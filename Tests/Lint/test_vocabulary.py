@@ -14,14 +14,14 @@ EXEMPT = ("CHANGELOG.md", "test_vocabulary.py", "CasectlConventionTests.swift")
 NAMES = dict(pair.split("=") for pair in """
     as_owner=assign_to_me as_assignee=assign_to_me not_owner=not_assignee owner_at_work=assignee_active owner_name=assignee_name
     requester_address=requester_email only_new=create_only changed_since=updated_since key_made_at=key_created_at
-    propose_solution=resolve submit_survey=rate wait_for_external=wait_on_third_party send_scheduled_reply=send_now
-    cancel_scheduled_reply=cancel_send call_for_help=supervisor_alert calls_for_help=alert_when_overdue help_call=alert help_calls=alerts
+    propose_solution=resolve submit_survey=rate wait_for_external=wait_on_third_party
+    call_for_help=supervisor_alert calls_for_help=alert_when_overdue help_call=alert help_calls=alerts
     needs_help_from=alerted needs_your_help=alerts_you only_copy_to=replace_cc whole_texts=include_quoted
     answer_due=response_due_at solution_due=resolution_due_at waits_for_customer=waiting_on_customer gather_ms=batch_ms
     offer_time=accept_timeout absent_time=unassign_after silence_after=no_reply_timeout ai_sends_unseen=ai_auto_reply takes_cases=available
     takes_tags=plus_addressing signs_in_once=single_use solved_at_once=first_contact_resolutions comment_pends=keep_open
     centre_name=company_name automatic_mails=automatic_emails trusted_mail_server=trusted_email_server mail_secret_file=email_secret_file
-    too_many_calls=rate_limited no_room_for_files=quota_exceeded unfit_change=invalid_change judge_clock=confirm_clock
+    too_many_calls=rate_limited no_room_for_files=quota_exceeded judge_clock=confirm_clock
     """.split())
 # Old names that are ordinary words, in the places where users type them.
 TYPED = {
@@ -30,6 +30,7 @@ TYPED = {
     r"casectl (intake (mail|refused)|cluster nights|customer find|chat begin|article change)\b": "the change log's name",
     r"(?<![\w-])--(owner|maximum|service-level|automatic|colour)(?![\w=-])": "the change log's option",
     r"(?<![\w-])(desk-address|mail-(relay|rate|domains|forms|return-tags)|first-answer|next-answer)(?![\w-])": "the change log's setting",
+    r"\b(schedule[-_]reply|(send|cancel)[-_]scheduled[-_]reply|unfit-change)\b": "send_later, send_now, cancel_send, invalid-change",
     r"casecluster_(mails?|night)_": "email, archive_run",
     r"\b(Cases/(History|GetRaw|Upload|GetFile|Mails|RetryMails|Look)|Customers/(Change|Find)|Directory/(Board|Changes|Here))\b": "the change log's call",
 }

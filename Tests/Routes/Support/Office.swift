@@ -121,7 +121,7 @@ final class Office {
 extension TestNode {
     /// A link that signs a person in once.
     func link(for name: String) async throws -> String {
-        let token = try await admin.directory.issueToken(for: name, signsInOnce: true)
+        let token = try await admin.directory.issueToken(for: name, singleUse: true)
         return "\(address)/signin#\(token.secret)"
     }
 

@@ -242,7 +242,7 @@ struct NaiveShard {
                 }
             if work([record], 1, index, { _ in action }) == 1 {
                 count += 1
-                callForHelp(timer.id, action, index)
+                alertSupervisors(timer.id, action, index)
             } else if closed[record.queue].map({ $0 > now }) ?? false {
                 timers.append((now + limits.timerPause, timer.id, timer.kind))
             }
@@ -262,7 +262,7 @@ struct NaiveShard {
         retime(cases[position], after: old)
     }
 
-    private mutating func callForHelp(_ id: CaseID, _ action: CaseAction, _ index: UInt64) {
+    private mutating func alertSupervisors(_ id: CaseID, _ action: CaseAction, _ index: UInt64) {
         guard case .sla(let goal) = action,
             let record = self[id], record.clock(goal)?.stage == .late,
             service.queues[record.queue]?.alertWhenOverdue == true

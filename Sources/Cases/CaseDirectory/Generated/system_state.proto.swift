@@ -642,7 +642,7 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage {
     package var requiredSkills: [String]
     /// If true, AI agents take new cases and reply to customers without human review.
     package var aiAutoReply: Bool
-    /// If true, new cases are reserved for AI agents until `offerTime` has passed. This applies only
+    /// If true, new cases are reserved for AI agents until `acceptTimeout` has passed. This applies only
     /// if AI agents may reply in this queue.
     package var isAIFirst: Bool
     /// How long an agent has to accept a case that is offered to them.

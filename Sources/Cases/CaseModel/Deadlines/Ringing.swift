@@ -45,15 +45,15 @@ extension CommandContext {
     /// The time by which the agent must accept the case that this command assigns. Nil if the case
     /// is simply assigned.
     var offerDeadline: Timestamp? {
-        let offerTime = command.assignment?.acceptTimeout
+        let acceptTimeout = command.assignment?.acceptTimeout
         guard record.chat == nil else {
             guard let end = record.ringsUntil(after: command.action.name, at: at), end > at,
                 let agent = command.action.agent, agent.role.isPerson, agent.id != actor.id
             else { return nil }
             // The last agent gets the whole time too, so that no chat rings for only a moment.
-            return at + (offerTime ?? CaseLimits.chatTransferTime)
+            return at + (acceptTimeout ?? CaseLimits.chatTransferTime)
         }
-        return isVisitorWaitingElsewhere ? offerTime.map { at + $0 } : nil
+        return isVisitorWaitingElsewhere ? acceptTimeout.map { at + $0 } : nil
     }
 
     /// True for an untouched chat that another system has handed in, until that reports its end or

@@ -10,8 +10,8 @@ extension CaseClient.Directory {
     /// - Parameters:
     ///   - user: The token's user.
     ///   - name: Tells people the token's use, such as `CRM`.
-    ///   - lifetime: For example 30d or 12h. Empty means unlimited, or 7d with `signsInOnce`.
-    ///   - signsInOnce: If true, the token is valid only for a single sign-in to the desk.
+    ///   - lifetime: For example 30d or 12h. Empty means unlimited, or 7d with `singleUse`.
+    ///   - singleUse: If true, the token is valid only for a single sign-in to the desk.
     ///   - options: With an idempotency key of your own, the token of a repeated call stays, because
     ///     you may have its secret from before. The result then has no secret.
     /// - Returns: The token's ID, secret and expiry.
@@ -20,11 +20,11 @@ extension CaseClient.Directory {
         for user: String,
         name: String = "",
         lifetime: String = "",
-        signsInOnce: Bool = false,
+        singleUse: Bool = false,
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> IssueTokenResponse {
         let request = IssueTokenRequest.with {
-            ($0.user, $0.lifetime, $0.singleUse) = (user, lifetime, signsInOnce)
+            ($0.user, $0.lifetime, $0.singleUse) = (user, lifetime, singleUse)
             $0.name = name
         }
         for _ in 0..<Self.issuesMax {

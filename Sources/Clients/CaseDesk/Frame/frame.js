@@ -8,10 +8,10 @@ import { arrive } from "./visits.js";
 arrive(document);
 restoreScroll();
 searchOn();
-const [takesCases, isLive] = ["#availability", "#cases, #log, #views .count, #board"].map(part => document.querySelector(part));
-if (takesCases) tellPresence();
+const [hasAvailability, isLive] = ["#availability", "#cases, #log, #views .count, #board"].map(part => document.querySelector(part));
+if (hasAvailability) tellPresence();
 if (isLive) {
   watch();
   follow();
 }
-if (document.querySelector("#problems") && !(takesCases && isLive)) pollProblems();
+if (document.querySelector("#problems") && !(hasAvailability && isLive)) pollProblems();

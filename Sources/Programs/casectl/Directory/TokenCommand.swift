@@ -60,7 +60,7 @@ struct TokenCommand: AsyncParsableCommand {
                     for: user,
                     name: name ?? "",
                     lifetime: lifetime ?? "",
-                    signsInOnce: singleUse,
+                    singleUse: singleUse,
                     options: session.call
                 )
                 guard !token.secret.isEmpty else {

@@ -78,7 +78,7 @@ extension ServiceContext {
         // Each chat has a rate of its own, so that one can't stall the others of its network.
         if actor.isVisitor { payer.name = actor.id.rawValue }
         if let wait = budgets.calls.charge(cost, to: payer, of: rate) {
-            throw .tooManyCalls(retryAfterMilliseconds: wait)
+            throw .rateLimited(retryAfterMilliseconds: wait)
         }
     }
 
@@ -132,7 +132,7 @@ extension Actor {
 
 extension WireError {
     /// The user has exceeded its rate limit.
-    static func tooManyCalls(retryAfterMilliseconds wait: Int64) -> WireError {
+    static func rateLimited(retryAfterMilliseconds wait: Int64) -> WireError {
         WireError(
             code: Code.resourceExhausted,
             kind: .rateLimited,

@@ -42,7 +42,7 @@ final class RequestedLinks: Sendable {
     init(emails: SignInEmails, log: RateLimitedLogger) { (self.emails, self.log) = (emails, log) }
 
     /// Starts the work for a request whose address is `contact`, as `mailto:…`. Returns at once.
-    /// - Throws: `tooManyCalls` if `network` has too many customers' requests in progress.
+    /// - Throws: `rateLimited` if `network` has too many customers' requests in progress.
     func start(_ request: RequestLinkRequest, contact: String, from network: String) throws {
         let state = context.system.machine.state
         guard state.linkNotSentReason == nil,
@@ -63,7 +63,7 @@ final class RequestedLinks: Sendable {
             counts[network, default: 0] += 1
             return true
         }
-        guard hasCapacity else { throw WireError.tooManyCalls(retryAfterMilliseconds: 200) }
+        guard hasCapacity else { throw WireError.rateLimited(retryAfterMilliseconds: 200) }
         Task {
             await send(request, to: contact) { try await customerLink(contact, from: network) }
             inFlight.withLock { counts in

@@ -18,16 +18,16 @@ extension DirectoryService {
             }
             recipients.append(uri)
         }
-        let offerTime =
+        let acceptTimeout =
             found.acceptTimeout.isEmpty
             ? SystemLimits.acceptTimeoutDefault : TimeSpan(found.acceptTimeout)
-        guard let offerTime else {
+        guard let acceptTimeout else {
             throw WireError.invalid("queue.accept_timeout", "must be like 30s or 10m")
         }
-        let absentTime =
+        let unassignAfter =
             found.unassignAfter.isEmpty
             ? SystemLimits.unassignAfterDefault : TimeSpan(found.unassignAfter)
-        guard let absentTime else {
+        guard let unassignAfter else {
             throw WireError.invalid("queue.unassign_after", "must be like 30m or 2h")
         }
         try EmailNames.check(found.signature, field: "queue.signature")
@@ -39,11 +39,11 @@ extension DirectoryService {
             requiredSkills: found.skills,
             aiAutoReply: found.aiAutoReply,
             isAIFirst: found.aiFirst,
-            acceptTimeout: offerTime,
+            acceptTimeout: acceptTimeout,
             keepsOpen: found.keepOpen,
             signature: found.signature,
             overrides: try overrides(of: found),
-            unassignAfter: absentTime,
+            unassignAfter: unassignAfter,
             supervisors: found.supervisors.map { UserID($0) },
             hasAssistant: found.aiAgent,
             assignsChatsOnly: found.chatsOnly

@@ -105,7 +105,7 @@ struct HelpCenterService: Sendable {
         let rate = context.system.machine.state.settings.requesterRate
         let reader = Budget.Payer(name: context.callerNetwork(call), network: nil)
         if let wait = context.budgets.reading.charge(Self.callCost, to: reader, of: rate) {
-            return .refused(RPCStatus(WireError.tooManyCalls(retryAfterMilliseconds: wait)))
+            return .refused(RPCStatus(WireError.rateLimited(retryAfterMilliseconds: wait)))
         }
         return .granted(.anonymous)
     }

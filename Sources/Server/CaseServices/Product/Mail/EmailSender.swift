@@ -253,13 +253,13 @@ final class EmailSender: ShardListener, MailTransport {
                     guard NIODeadline.now() < deadline else {
                         return .unavailable("this node was too busy")
                     }
-                    let takesTags = mailbox?.plusAddressing ?? state.settings.emailReturnTags
+                    let plusAddressing = mailbox?.plusAddressing ?? state.settings.emailReturnTags
                     let signsIn = mailbox?.usesRelay == false
                     return Self.send(
                         mail,
                         outbound,
                         by: relay,
-                        takesTags: takesTags,
+                        plusAddressing: plusAddressing,
                         signsIn: signsIn
                     )
                 }
@@ -306,14 +306,14 @@ final class EmailSender: ShardListener, MailTransport {
         _ mail: OutgoingMail,
         _ outbound: OutboundMessage,
         by relay: any MailDestination,
-        takesTags: Bool,
+        plusAddressing: Bool,
         signsIn: Bool
     ) -> MailRelay.Outcome {
         // Quoted text, or a file, may hold the customer's link, which is for the customer alone.
         let isForCustomer = outbound.copy == 0 && outbound.forwarded == nil
         let address = OutgoingMail.ascii(mail.sender.address)
         let comesBackTo =
-            takesTags
+            plusAddressing
             ? OutboundMessageID.returnAddress(address, messageID: mail.messageID) : address
         return relay.send(
             isForCustomer ? mail : mail.withoutLinkSecrets(),

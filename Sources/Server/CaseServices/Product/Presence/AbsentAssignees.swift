@@ -171,7 +171,7 @@ package struct OverdueCases: Sendable {
         return found
     }
 
-    /// Whether the case has waited for its absent assignee for longer than the queue's `absentTime`.
+    /// Whether the case has waited for its absent assignee for longer than the queue's `unassignAfter`.
     /// The wait starts at the latest of three times: when the customer began waiting (or the case
     /// stopped being parked), when the assignee got the case, and when the assignee became absent.
     private func waitsTooLong(_ record: CaseRecord, _ assignee: Absence) -> Bool {

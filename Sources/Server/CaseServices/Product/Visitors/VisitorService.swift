@@ -171,7 +171,7 @@ struct VisitorService: Sendable {
         let payer = Budget.Payer.stranger(at: network)
         if let wait = context.budgets.calls.charge(1, to: payer, of: settings.requesterRate) {
             let refusal = context.visitorLimits.refusal(for: network, settings)
-            return .refused(RPCStatus(refusal ?? .tooManyCalls(retryAfterMilliseconds: wait)))
+            return .refused(RPCStatus(refusal ?? .rateLimited(retryAfterMilliseconds: wait)))
         }
         call.countRequest(in: arrivals, for: network)
         return .granted(.anonymous)
