@@ -40,7 +40,7 @@ import Testing
         #expect(coverage.missing.filter(wanted.contains).isEmpty)
     }
 
-    @Test(.release) func aCommentThatIsShownToTheTargetsCustomerIsFound() {
+    @Test(.release) func aReplyThatIsShownToTheTargetsCustomerIsFound() {
         expectFailure("reads words for") { command, target in
             var command = command
             if command.actor.role == .intake {

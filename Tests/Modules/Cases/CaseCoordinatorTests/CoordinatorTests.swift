@@ -399,7 +399,7 @@ import Testing
 
     /// Goal: missed archive runs are combined into a single job that runs immediately and only
     /// once.
-    @Test func missedNightlyJobsRunAsOne() throws {
+    @Test func missedArchiveRunsRunAsOne() throws {
         let zone = try Self.stockholm()
         var world = CoordinatorSimulation(seed: 1, shardCount: 2, zone: zone)
         world.elect()

@@ -44,7 +44,7 @@ import Testing
         }
     }
 
-    @Test func invalidOpeningHoursAreRefused() throws {
+    @Test func invalidBusinessHoursAreRefused() throws {
         for text in [
             "monday 08:00-17:00", "mon", "mon 8-17", "mon 17:00-08:00", "fri-mon 08:00-17:00",
             "mon 08:00-17:00 12:00-18:00", "mon-tue-wed 08:00-17:00", "mon 08:00-24:30", "mon -",

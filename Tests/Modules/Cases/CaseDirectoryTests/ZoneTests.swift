@@ -153,7 +153,7 @@ import Testing
         }
     }
 
-    @Test func skippedCalendarDayHasNoNightlyJob() throws {
+    @Test func skippedCalendarDayHasNoArchiveRun() throws {
         // Samoa crossed the date line at the end of 29 December 2011, from UTC-10 to UTC+14.
         let line = utc(2011, 12, 30, 10)
         let bytes = ZoneFiles.build(

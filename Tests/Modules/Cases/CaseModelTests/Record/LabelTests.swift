@@ -8,13 +8,13 @@ import Translations
 @Suite(.short) struct LabelTests {
     @Test func everyActionHasItsLabel() {
         let expected = """
-            create create-assigned comment automatic-reply note assign accept decline assign-to-me \
-            escalate supervisor-alert park request-info wait-on-third-party resume resolve \
-            accept-solution reject-solution reopen close transfer-to-queue transfer-to-agent reassign \
-            release delete update add-tag remove-tag link attach-interaction rate \
-            close-by-timer archive delivered delivery-failed service-level restore erase withdraw \
-            draft remind no-answer mark-read helped undo-transfer \
-            follow-queue mark-sender split review forward
+            create create_assigned reply automatic_reply note assign accept decline assign_to_me \
+            escalate supervisor_alert park request_info wait_on_third_party resume resolve \
+            accept_solution reject_solution reopen close transfer_to_queue transfer_to_agent reassign \
+            release delete update add_tag remove_tag link attach_interaction rate \
+            close_by_timer archive delivered delivery_failed sla restore erase withdraw \
+            draft remind no_reply mark_read dismiss_alert undo_transfer \
+            follow_queue mark_sender split review forward
             """
         #expect(ActionName.allCases.map(\.label).joined(separator: " ").hasPrefix(expected))
         for action in ActionName.allCases { #expect(ActionName(label: action.label) == action) }
@@ -38,14 +38,14 @@ import Translations
                 ]
         )
         #expect(Priority.allCases.map(\.label) == ["low", "normal", "high", "urgent"])
-        #expect(CaseChannel.allCases.map(\.label) == ["email", "chat", "call", "api", "web-form"])
+        #expect(CaseChannel.allCases.map(\.label) == ["email", "chat", "phone", "api", "web-form"])
         #expect(LinkKind(label: "follow-up-of") == .followUpOf)
         #expect(LinkKind.followedUpBy.label == "followed-up-by")
         for role in Role.allCases { #expect(Role(label: role.label) == role) }
         for status in CaseStatus.allCases { #expect(CaseStatus(label: status.label) == status) }
     }
 
-    @Test func swedishNamesAreThoseOfContactCentres() throws {
+    @Test func swedishNamesAreThoseOfContactCenters() throws {
         let swedish = try #require(Language.named("sv"))
         #expect(
             CaseStatus.allCases.map(swedish.word(for:)).joined(separator: " ")

@@ -132,7 +132,7 @@ import Testing
         #expect(called?.record.requester.identity == open.requester.identity)
     }
 
-    @Test func thirdPartyCommentIsFlaggedAndHidden() {
+    @Test func thirdPartyReplyIsFlaggedAndHidden() {
         let word = CaseAction.reply(CaseMessage(text: "buy my lamps", from: "who@example.net"))
         let step = Fixture.result(Fixture.record(.open), word, by: .thirdParty).value
         #expect(step?.record.status == .open && step?.record.waitsSince == nil)
@@ -147,7 +147,7 @@ import Testing
 
     /// If a third party replies to one of our emails, the status changes as if the customer had
     /// replied. The message is still attributed to the third party.
-    @Test func thirdPartyReplyToOurMailActsLikeACustomerReply() throws {
+    @Test func thirdPartyReplyToOurEmailActsLikeACustomerReply() throws {
         let word = CaseAction.reply(CaseMessage(text: "No!", from: "ann@home.example"))
         let record = Fixture.record(.resolved)
         let step = try #require(Fixture.result(record, word, by: .correspondent).value)

@@ -143,7 +143,7 @@ import Testing
         #expect(CaseMachine.maySee(Fixture.Who.agent.actor, record))
     }
 
-    @Test func firstStaffCommentSetsFirstResponseTime() {
+    @Test func firstStaffReplySetsFirstResponseTime() {
         let word = CaseAction.reply(CaseMessage(text: "hello"))
         let first = Fixture.result(Fixture.record(.assigned), word, by: .assignee).value?.record
         #expect(first?.status == .open && first?.firstResponseAt == Fixture.now)

@@ -9,7 +9,7 @@
 /// - S: another supervisor.
 /// - AI: an AI agent of the queue.
 /// - AIO: the assignee, if an AI agent.
-/// - AI2: another AI agent, when an AI agent owns the case.
+/// - AI2: another AI agent, when the assignee is an AI agent.
 /// - REV: a reviewer of the team.
 /// - I: an integration of the team. Only `movesOfIntegration` lists it.
 /// - SYS: the system.
@@ -47,7 +47,7 @@ enum GoldenPage {
           mark-spam           A>deleted S>deleted
           erase               S>deleted
           redact              S=
-          comment             R= A>open S>open IN= C=
+          reply               R= A>open S>open IN= C=
           automatic-reply     R= IN= C=
           update              R= staff=
           draft               AI= AIO= AI2=
@@ -57,12 +57,12 @@ enum GoldenPage {
           link                staff=
           attach-interaction  staff=
           supervisor-alert       SYS=
-          helped              S=
+          dismiss-alert       S=
           follow-queue        SYS=
           undo-transfer           A>open S>open
           email-replies       SYS=
           delivered           SYS=
-          service-level       SYS=
+          sla                 SYS=
           delivery-failed     SYS= IN= C=
           mark-sender         A= S=
           split               A= S=
@@ -90,7 +90,7 @@ enum GoldenPage {
           mark-spam           A>deleted S>deleted
           erase               S>deleted
           redact              S=
-          comment             R= A>open S>open IN= C=
+          reply               R= A>open S>open IN= C=
           automatic-reply     R= IN= C=
           update              R= staff=
           draft               AI= AIO= AI2=
@@ -100,11 +100,11 @@ enum GoldenPage {
           link                staff=
           attach-interaction  staff=
           supervisor-alert       SYS=
-          helped              S=
+          dismiss-alert       S=
           follow-queue        SYS=
           email-replies       SYS=
           delivered           SYS=
-          service-level       SYS=
+          sla                 SYS=
           delivery-failed     SYS= IN= C=
           mark-sender         A= S=
           split               A= S=
@@ -135,7 +135,7 @@ enum GoldenPage {
           mark-spam           A>deleted O>deleted B>deleted S>deleted
           erase               B>deleted S>deleted
           redact              B= S=
-          comment             R= A>open O>open B>open S>open IN= C=
+          reply               R= A>open O>open B>open S>open IN= C=
           automatic-reply     R= IN= C=
           update              R= staff=
           draft               AI= AIO= AI2=
@@ -145,11 +145,11 @@ enum GoldenPage {
           link                staff=
           attach-interaction  staff=
           supervisor-alert       SYS=
-          helped              S= B=
+          dismiss-alert       S= B=
           follow-queue        SYS=
           email-replies       SYS=
           delivered           SYS=
-          service-level       SYS=
+          sla                 SYS=
           delivery-failed     SYS>open IN= C>open
           mark-sender         A= O= B= S=
           split               A= O= B= S=
@@ -180,7 +180,7 @@ enum GoldenPage {
           mark-spam           O>deleted B>deleted S>deleted
           erase               B>deleted S>deleted
           redact              B= S=
-          comment             R= A= O= B= S= IN= C=
+          reply               R= A= O= B= S= IN= C=
           automatic-reply     R= IN= C=
           update              R= staff=
           draft               AI= AIO= AI2=
@@ -190,11 +190,11 @@ enum GoldenPage {
           link                staff=
           attach-interaction  staff=
           supervisor-alert       SYS=
-          helped              S= B=
+          dismiss-alert       S= B=
           follow-queue        SYS=
           email-replies       SYS=
           delivered           SYS=
-          service-level       SYS=
+          sla                 SYS=
           delivery-failed     SYS= IN= C=
           mark-sender         A= O= B= S=
           split               A= O= B= S=
@@ -215,7 +215,7 @@ enum GoldenPage {
           request-info        A>pending O>pending B>pending S>pending
           wait-on-third-party   A>pending O>pending B>pending S>pending
           resume              A>open O>open B>open S>open SYS>open
-          no-answer           SYS>open
+          no-reply            SYS>open
           resolve    A>resolved O>resolved B>resolved S>resolved
           transfer-to-queue   O>new B>new S>new
           transfer-to-agent   O>assigned B>assigned S>assigned
@@ -225,7 +225,7 @@ enum GoldenPage {
           delete              B>deleted S>deleted
           erase               B>deleted S>deleted
           redact              B= S=
-          comment             R>open A= O= B= S= IN= C>open
+          reply               R>open A= O= B= S= IN= C>open
           automatic-reply     R= IN= C=
           update              R>open staff=
           draft               AI= AIO= AI2=
@@ -235,11 +235,11 @@ enum GoldenPage {
           link                staff=
           attach-interaction  staff=
           supervisor-alert       SYS=
-          helped              S= B=
+          dismiss-alert       S= B=
           follow-queue        SYS=
           email-replies       SYS=
           delivered           SYS=
-          service-level       SYS=
+          sla                 SYS=
           delivery-failed     SYS>open IN= C>open
           mark-sender         A= O= B= S=
           split               A= O= B= S=
@@ -260,7 +260,7 @@ enum GoldenPage {
           park                A>parked O>parked B>parked S>parked
           resume              A>open O>open B>open S>open AIO>open
           remind              SYS=
-          no-answer           SYS>open
+          no-reply            SYS>open
           resolve    A>resolved O>resolved B>resolved S>resolved
           transfer-to-queue   O>new B>new S>new
           transfer-to-agent   O>assigned B>assigned S>assigned
@@ -270,7 +270,7 @@ enum GoldenPage {
           delete              O>deleted B>deleted S>deleted
           erase               B>deleted S>deleted
           redact              B= S=
-          comment             R>open A= O= B= S= IN= C>open E>open
+          reply               R>open A= O= B= S= IN= C>open E>open
           automatic-reply     R= IN= C= E=
           update              R>open staff=
           draft               AI= AIO= AI2=
@@ -280,11 +280,11 @@ enum GoldenPage {
           link                staff=
           attach-interaction  staff=
           supervisor-alert       SYS=
-          helped              S= B=
+          dismiss-alert       S= B=
           follow-queue        SYS=
           email-replies       SYS=
           delivered           SYS=
-          service-level       SYS=
+          sla                 SYS=
           delivery-failed     SYS>open IN= C>open E=
           mark-sender         A= O= B= S=
           split               A= O= B= S=
@@ -311,7 +311,7 @@ enum GoldenPage {
           delete              B>deleted S>deleted
           erase               B>deleted S>deleted
           redact              B= S=
-          comment             R>open A= O= B= S= C>open
+          reply               R>open A= O= B= S= C>open
           automatic-reply     R= IN= C=
           update              R= staff=
           note                staff=
@@ -392,8 +392,8 @@ enum GoldenPage {
 
         parked
           resume              A>new O>new B>new S>new SYS>new
-          no-answer           SYS>new
-          comment             R>new A= O= B= S= IN= C>new
+          no-reply            SYS>new
+          reply               R>new A= O= B= S= IN= C>new
           update              R>new staff=
           delivery-failed     SYS>new IN= C>new
           receive-merge       A>new O>new B>new S>new
@@ -401,8 +401,8 @@ enum GoldenPage {
 
         pending
           resume              A>new O>new B>new S>new AIO>new
-          no-answer           SYS>new
-          comment             R>new A= O= B= S= IN= C>new E>new
+          no-reply            SYS>new
+          reply               R>new A= O= B= S= IN= C>new E>new
           update              R>new staff=
           delivery-failed     SYS>new IN= C>new E=
           receive-merge       A>new O>new B>new S>new
@@ -411,7 +411,7 @@ enum GoldenPage {
         resolved
           reject-solution     R>new
           reopen              A>new O>new B>new S>new
-          comment             R>new A= O= B= S= C>new
+          reply               R>new A= O= B= S= C>new
           delivery-failed     SYS>new IN= C>new
           receive-merge       A>new O>new B>new S>new
           hold-reply          SYS>new
@@ -436,7 +436,7 @@ enum GoldenPage {
           wait-on-third-party   S>pending
           transfer-to-agent   S>assigned
           cancel-send S=
-          comment             R= S>open IN= C=
+          reply               R= S>open IN= C=
           mark-spam           S>deleted
           merge               S>closed
           receive-merge       S=
@@ -450,16 +450,16 @@ enum GoldenPage {
     /// Overrides of the `moves` table if neither the reply nor the queue asks to keep the case open.
     static let movesWhereCommentPends = """
         new
-          comment             R= A>pending S>pending IN= C=
+          reply               R= A>pending S>pending IN= C=
 
         escalated
-          comment             R= A>pending S>pending IN= C=
+          reply               R= A>pending S>pending IN= C=
 
         assigned
-          comment             R= A>pending O>pending B>pending S>pending IN= C=
+          reply               R= A>pending O>pending B>pending S>pending IN= C=
 
         open
-          comment             R= A>pending O>pending B>pending S>pending IN= C=
+          reply               R= A>pending O>pending B>pending S>pending IN= C=
         """
 
     /// The expected transitions for a case that an AI agent owns. Lists only the differences from
@@ -474,7 +474,7 @@ enum GoldenPage {
           mark-spam           A>deleted S>deleted
           accept-solution     R>closed
           reject-solution     R>escalated
-          no-answer           SYS>escalated
+          no-reply            SYS>escalated
 
         parked
           escalate            A>escalated S>escalated AIO>escalated
@@ -488,7 +488,7 @@ enum GoldenPage {
           transfer-to-agent   A>assigned S>assigned
           close               R>closed A>closed S>closed
           delete              A>deleted S>deleted
-          no-answer           SYS>escalated
+          no-reply            SYS>escalated
           accept-solution     R>closed
           reject-solution     R>escalated
         """
@@ -498,30 +498,30 @@ enum GoldenPage {
     static let movesWhereAISends = """
         new
           assign-to-me        A>open S>open AI>open
-          comment             R= A>open S>open AI>open IN= C=
+          reply               R= A>open S>open AI>open IN= C=
 
         assigned
-          comment             R= A>open O>open B>open S>open AIO= IN= C=
+          reply               R= A>open O>open B>open S>open AIO= IN= C=
 
         open
           request-info        A>pending O>pending B>pending S>pending AIO>pending
-          comment             R= A= O= B= S= AIO= IN= C=
+          reply               R= A= O= B= S= AIO= IN= C=
 
         parked
           request-info        A>pending O>pending B>pending S>pending AIO>pending
-          comment             R>open A= O= B= S= AIO= IN= C>open
+          reply               R>open A= O= B= S= AIO= IN= C>open
 
         pending
-          comment             R>open A= O= B= S= AIO= IN= C>open E>open
+          reply               R>open A= O= B= S= AIO= IN= C>open E>open
 
         resolved
-          comment             R>open A= O= B= S= AIO= C>open
+          reply               R>open A= O= B= S= AIO= C>open
         """
 
     /// All that an integration may do with its own words. On a case that is escalated to a supervisor
     /// it changes neither queue nor assignee.
     static let movesOfIntegration: String = {
-        let described = ["comment", "note", "add-tag", "remove-tag", "update", "link"]
+        let described = ["reply", "note", "add-tag", "remove-tag", "update", "link"]
             .map { "  \($0) I=" }
         let routed = ["  transfer-to-queue I>new", "  reassign I>assigned"]
         var lines: [String] = []
@@ -536,7 +536,7 @@ enum GoldenPage {
     }()
 
     /// The requester's actions that are also allowed through the link in an email.
-    static let openToLink = "comment accept-solution reject-solution close rate"
+    static let openToLink = "reply accept-solution reject-solution close rate"
 
     /// The roles that may create a case, and the status of the new case.
     static let creations = """

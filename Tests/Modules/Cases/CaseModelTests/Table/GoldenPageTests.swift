@@ -23,7 +23,7 @@ import Testing
         compare(expected, target: .supervisor) { _ in }
     }
 
-    @Test func transitionsWhenCommentsSetPending() {
+    @Test func transitionsWhenRepliesSetPending() {
         var expected = page(GoldenPage.moves)
         for (key, moves) in page(GoldenPage.movesWhereCommentPends) { expected[key] = moves }
         compare(expected) { $0.setsPending = true }

@@ -49,12 +49,15 @@ enum LifecyclePage {
                 Archived --> [*]
             ```
 
+            If you know the lifecycle as Comments, Propose Solution, Request Info, Transfer and Reassign: Comments is Reply, Propose Solution is Resolve,
+            and Transfer is Transfer to queue or Transfer to agent. Request info and Reassign have the same names here.
+
             ## Every transition
 
             The *assignee* is the person who has the case. An *agent* belongs to the case's team. The *system* is the timers and
             automatic assignment. A *channel* delivers email, chats and calls. The *email link* is in our emails to the customer.
             An *integration* is another system, such as a CRM; a reply that it hands in from the customer counts as the customer's.
-            A *chat visitor* may also do what the email link allows. A case is *accepted* once a person owns it and has begun to work on it.
+            A *chat visitor* may also do what the email link allows. A case is *accepted* once its assignee is a person who has begun to work on it.
             Where several rows fit, the first one applies. A case that would return to an assignee who has been removed becomes New.
             Assign on a case that has an assignee is a Reassign, and by an agent it is always a Transfer to agent. An update or a macro with
             several parts needs the row of each part. An action that asks for what the case has already succeeds in any status, and changes nothing.
@@ -90,7 +93,7 @@ enum LifecyclePage {
         (.requester, "customer"), (.link, "email link"), (.visitor, "chat visitor"),
         (.assignee, "assignee"), (.teamAgent, "agent"),
         (.supervisor, "supervisor"), (.mover, "whoever moved it there"), (.reviewer, "reviewer"),
-        (.aiAgent, "AI agent"), (.aiAssignee, "AI agent that owns it"),
+        (.aiAgent, "AI agent"), (.aiAssignee, "AI agent that is the assignee"),
         (.aiSender, "AI agent that may send"), (.system, "system"), (.intake, "channel"),
         (.integration, "integration"),
         (.awaitedParty, "awaited third party"), (.correspondent, "anybody who answers our email"),
@@ -172,8 +175,8 @@ enum LifecyclePage {
             "Unless the reply or the queue says to keep it open, or a chat's visitor is there."
         case .replyAwaitsPending: "If the last reply left it open only for the visitor's sake."
         case .answerIsMissing: "If the customer is left without a reply."
-        case .aiAgentOwns: "If an AI agent owns it."
-        case .aiAgentSaidNothing: "If an AI agent owns it, and has said nothing."
+        case .aiAgentOwns: "If the assignee is an AI agent."
+        case .aiAgentSaidNothing: "If the assignee is an AI agent that has said nothing."
         case .aiAgentAnswered: "If an AI agent has offered articles or an answer."
         case .agentAnswered:
             "If an agent answers a transfer, or the call of a case that no teammate has accepted. They become the assignee, even above their limit. An AI agent gets only a New case."
@@ -197,7 +200,7 @@ enum LifecyclePage {
         case .ownIfAccepted: "If accepted, only by the assignee or a supervisor."
         case .notForSupervisors: "If escalated to a supervisor, only by a supervisor."
         case .due, .dueAtSweep: "When it is due."
-        case .closedBeforeBoundary: "In the nightly run."
+        case .closedBeforeBoundary: "In the nightly archive run."
         case .trashTimeOver:
             "After \(CaseLimits.trashTime.milliseconds / 86_400_000) days, unless it is suspended."
         case .ownDetailsOnly: "Only the title and their contact details."

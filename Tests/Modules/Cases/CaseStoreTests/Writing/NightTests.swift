@@ -103,7 +103,7 @@ import Testing
         #expect(fixture.store.state.count(.archived) == 3)
     }
 
-    @Test func archivingRequiresAStartedNightlyJob() throws {
+    @Test func archivingRequiresAStartedArchiveRun() throws {
         let id = try close()
         let boundary = noon + .seconds(30)
         guard case .refused(.invalid(field: "night", _)) = try archive(1, boundary) else {

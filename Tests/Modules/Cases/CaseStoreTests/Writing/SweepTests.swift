@@ -134,7 +134,7 @@ import Testing
 
     /// Extending an SLA time limit also extends the deadlines of waiting cases. A case
     /// that has already missed its deadline stays late.
-    @Test func changedServiceLevelAppliesToWaitingCases() throws {
+    @Test func changedSLAAppliesToWaitingCases() throws {
         func target(_ hours: Int64, version: UInt64) throws {
             let levels = [ServiceLevel(.resolution, within: .seconds(hours * 3_600))]
             let service = [People.queue.id: QueueService(levels: levels)]

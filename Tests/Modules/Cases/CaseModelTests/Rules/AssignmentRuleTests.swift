@@ -124,7 +124,7 @@ extension RuleTests {
         #expect(boss?.assignee != nil && boss?.team == Fixture.support)
     }
 
-    @Test func replyingToAQueuedCaseTakesOwnership() {
+    @Test func replyingToAQueuedCaseAssignsIt() {
         let answer = CaseMessage(text: "We look into it.")
         var command = Fixture.command(.reply(answer), by: .agent)
         // An agent who replies to a waiting case becomes its assignee, even if they are at their case

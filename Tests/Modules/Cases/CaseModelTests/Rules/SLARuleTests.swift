@@ -4,7 +4,7 @@ import TestTraits
 import Testing
 
 /// Tests SLA deadlines and when a case counts as late.
-@Suite(.short) struct ServiceLevelTests {
+@Suite(.short) struct SLARuleTests {
     private static let service = QueueService(levels: [
         ServiceLevel(.firstResponse, within: .seconds(1_000)),
         ServiceLevel(.firstResponse, .urgent, within: .seconds(100)),
