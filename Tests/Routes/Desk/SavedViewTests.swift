@@ -2,7 +2,7 @@ import TestTraits
 import Testing
 
 @Suite(.short) struct SavedViewTests {
-    @Test func aFilteredListIsSavedForItsOwnerRenamedAndDeleted() async throws {
+    @Test func aFilteredListIsSavedForItsUserRenamedAndDeleted() async throws {
         try await withOffice { office, node in
             let eva = try await node.signIn("eva")
             try await eva.visit("/desk/unassigned;priority=urgent")

@@ -44,14 +44,14 @@ import Testing
             }
             try await node.ctl("agent add nils --email nils@example.com", as: mia)
             let unsent = try await node.ctl("agent invite nils", as: mia)[0]
-            check(unsent.pick("emailed", "obstacle"), is: [false, "no_mailbox"])
+            check(unsent.pick("emailed", "not_sent_reason"), is: [false, "no_mailbox"])
             check(unsent["secret"].text.hasPrefix("cc"))
             let outbox = try await furnish(node)
             try await node.ctl(
                 "agent set nils --email help+nils@example.com",
                 refuses: "used by queue default"
             )
-            let sent = try await node.ctl("agent invite nils --language sv", as: mia)[0]
+            let sent = try await node.ctl("agent invite nils --email-language sv", as: mia)[0]
             check(sent.pick("emailed", "secret"), is: [true, .null])
             let email = try await outbox.email { $0.recipient == "nils@example.com" }
             check(email.text, has: "Mia Ek har bjudit in dig")

@@ -102,12 +102,12 @@ extension CommandContext {
 
     /// The mark of a reply that goes to the widget.
     var chatReply: ChatReply {
-        let isAssignees = actor.role.isPerson && (record.assignee ?? actor.id) == actor.id
+        let isForAssignee = actor.role.isPerson && (record.assignee ?? actor.id) == actor.id
         return ChatReply(
             emailAt: at + (command.chat ?? ChatContext()).emailDelay,
             // The address may only have been typed, so the built-in AI agent's lines stay in the chat.
             mailDomain: actor.id == .assistant ? "" : command.mail?.domain ?? "",
-            setsPending: isAssignees && asksForPending
+            setsPending: isForAssignee && asksForPending
         )
     }
 

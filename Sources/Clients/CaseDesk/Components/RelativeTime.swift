@@ -58,9 +58,9 @@ extension Case {
         return last.fromCustomer ? last.createdAtMs : stage == .unassigned ? queuedAtMs : nil
     }
 
-    /// The one time that matters in a list, with words that say what it is. `isAssignees` is true if the
+    /// The one time that matters in a list, with words that say what it is. `isForAssignee` is true if the
     /// reader owns the case.
-    func moment(_ t: Language, _ now: Date, isAssignees: Bool = false) -> HTML {
+    func moment(_ t: Language, _ now: Date, isForAssignee: Bool = false) -> HTML {
         let gap = RelativeTime.gap
         let (timer, end) = (Frame.time(nextTimerAtMs, .short), Frame.time(shownAt, .short))
         switch status {
@@ -68,7 +68,7 @@ extension Case {
         case .resolved where nextTimerAtMs > 0: return t.markup("closes \(timer)")
         case .deleted where nextTimerAtMs > 0: return t.markup("will be erased \(timer)")
         case .closed, .archived: return t.markup("closed \(end)")
-        case .assigned where isAssignees && nextTimerAtMs > 0:
+        case .assigned where isForAssignee && nextTimerAtMs > 0:
             var offer = RelativeTime.due(nextTimerAtMs, t, now)
             offer.ahead = t("accept within \(gap)")
             return offer.html

@@ -33,7 +33,7 @@ struct CaseList: Component {
             let row = CaseRow(
                 record: record,
                 t: t,
-                isAssignees: record.assignee == session.me.name,
+                isForAssignee: record.assignee == session.me.name,
                 now: session.now
             )
             return (

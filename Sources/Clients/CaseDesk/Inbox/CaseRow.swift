@@ -11,7 +11,7 @@ struct CaseRow {
     let record: Case
     let t: Language
     /// True if the signed-in user owns the case.
-    let isAssignees: Bool
+    let isForAssignee: Bool
     /// The node's current time.
     let now: Date
 
@@ -81,7 +81,7 @@ struct CaseRow {
             record.stage == .unassigned ? #" data-queued="\#(record.queuedAtMs)""# : nil
         return """
             id="case-\(record.id)" data-version="\(record.version)" data-rank="\(rank)" \
-            data-stage="\(record.stage.label)"\(isAssignees ? " data-own" : "")\(queued)
+            data-stage="\(record.stage.label)"\(isForAssignee ? " data-own" : "")\(queued)
             """
     }
 
@@ -98,7 +98,7 @@ struct CaseRow {
             record.status == .escalated ? Icon.escalated.html(t.word(for: record.status)) : nil
         let assigned = t("Assigned to \(t.staffName(record.assigneeName))")
         let assignee: HTML? =
-            isAssignees || record.assignee.isEmpty
+            isForAssignee || record.assignee.isEmpty
             ? nil
             : #"<span role="img" aria-label="\#(assigned)" title="\#(assigned)">\#(Frame.face(record.assigneeName, isOurs: true))</span>"#
         let rating: HTML? =
@@ -116,7 +116,7 @@ struct CaseRow {
     }
 
     private var due: HTML {
-        #"<span class="due">\#(record.moment(t, now, isAssignees: isAssignees))</span>"#
+        #"<span class="due">\#(record.moment(t, now, isForAssignee: isForAssignee))</span>"#
     }
 }
 

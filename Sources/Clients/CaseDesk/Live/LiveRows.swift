@@ -127,7 +127,7 @@ final class LiveRows: Sendable {
             let markup = CaseRow(
                 record: record,
                 t: session.t,
-                isAssignees: readers.isAssignee,
+                isForAssignee: readers.isAssignee,
                 now: session.now
             )
             let row = ServerEvent.fields(markup.html())

@@ -12,7 +12,7 @@ extension DeskRoutes {
         return html(page.html, status: form.isValid ? .ok : .badRequest)
     }
 
-    /// Creates the first account, and signs its assignee in.
+    /// Creates the first account, and signs its user in.
     func setUp(_ form: Form) async throws -> Response {
         var form = form
         let t = form.t

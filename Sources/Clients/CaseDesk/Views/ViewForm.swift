@@ -70,9 +70,9 @@ struct ViewForm {
                 form.field(name, label)
             )
         }
-        let assignees = people.filter { [.agent, .supervisor, .aiAgent].contains($0.role) }
+        let staff = people.filter { [.agent, .supervisor, .aiAgent].contains($0.role) }
         let assignees =
-            [("me", t("Me (whoever opens the view)"))] + assignees.map { ($0.name, $0.title) }
+            [("me", t("Me (whoever opens the view)"))] + staff.map { ($0.name, $0.title) }
         let orders: [(ListOrder, String)] = [
             (.work, t("Urgent first")), (.newest, t("Newest first")),
             (.oldest, t("Oldest first")), (.updated, t("Last updated")),

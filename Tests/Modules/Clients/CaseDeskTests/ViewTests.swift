@@ -27,7 +27,7 @@ import Translations
             }
         }
         func row() -> String {
-            CaseRow(record: record, t: .english, isAssignees: true, now: Date()).html().text
+            CaseRow(record: record, t: .english, isForAssignee: true, now: Date()).html().text
         }
         #expect(row().contains(">eva: Done &lt;i&gt;. See our terms</p>"))
         #expect(!row().contains("unread") && row().contains("replied {} ago"))
