@@ -113,7 +113,7 @@ def follow_the_checklist(mia, node, pictures):
     mia.click("Save")
     mia.has_done(4)
     mia.click("Set targets")
-    mia.fill(**{"sla.all.first_response": "4"})
+    mia.fill(**{"sla-targets.all.first_response": "4"})
     mia.click("Save")
     mia.has_done(5)
     mia.fill(name="Eva Lind", email="eva@kund.example")

@@ -54,7 +54,7 @@ struct CoordinatorSimulation {
     init(seed: UInt64, shardCount: Int, schedule: String = "02:00", zone: ZoneRules = .utc) {
         random = SeededGenerator(seed: seed)
         cluster = TestCluster.founded(shards: UInt32(shardCount))
-        cluster.must(.setSettings([NamedValue("night", schedule)]))
+        cluster.must(.setSettings([NamedValue("archive-time", schedule)]))
         shards = (0..<shardCount).map { NaiveShard(shard: ShardID(UInt16($0))) }
         self.zone = zone
     }

@@ -361,7 +361,7 @@ final class NodeProcess: @unchecked Sendable {
                     _ in
                 }
             } else if state.settings.archiveTime != .every(seconds: world.options.nightSeconds) {
-                let night = NamedValue("night", "every \(world.options.nightSeconds)s")
+                let night = NamedValue("archive-time", "every \(world.options.nightSeconds)s")
                 system.ask(StampedSystemCommand(at: .zero, command: .setSettings([night]))) { _ in }
             }
         }
