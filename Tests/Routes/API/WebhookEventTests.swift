@@ -130,7 +130,7 @@ import Testing
             // The search index has passed the profiles' rows.
             let found = try await centre.create(["message": "The chandelier hums."])
             try await until("the case is found") {
-                try await centre.ctl("case search chandelier").text.contains(found)
+                try await centre.ctl("search chandelier").text.contains(found)
             }
         }
     }
