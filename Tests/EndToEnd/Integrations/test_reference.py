@@ -14,7 +14,7 @@ from crm import Api, Receiver, Schemas
 TOOLS, HERE = pathlib.Path(sys.executable).parent, pathlib.Path(__file__).parent
 TIME = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z")
 # The guide's IDs and tokens, and its case number.
-MADE_UP = re.compile(r"(profile-)?0AB3\w{9}|ccf_\w+|104217")
+MADE_UP = re.compile(r"(profile-)?0AB3\w{9}|AT6t\w+|104217")
 MORE = "…"
 DOCUMENTS = ["/openapi.json", "/api/cluster/openapi.json"]
 
@@ -58,7 +58,7 @@ def compare(shown, value, real, path="response"):
 
 def test_the_guides_ten_tasks_give_the_responses_that_it_shows(cluster, env):
     guide = (ROOT / "Deploy/Guide/api.md").read_text()
-    assert [int(number) for number in re.findall(r"^### (\d+)\. [^#]*?^```sh\ncurl", guide, re.M)] == list(range(1, 11))
+    assert [int(number) for number in re.findall(r"^### (\d+)\. .*\n(?:(?!#).*\n)*?```sh\ncurl", guide, re.M)] == list(range(1, 11))
     examples = re.findall(r"^```sh\n(.*?)\n```\n\n```(\w+)\n(.*?)^```", guide, re.M | re.S)
     assert len(examples) == guide.count("curl $DESK"), "a command has no response"
     cluster.ctl("admin", "settings", "set", "public-url", "https://help.example.com")
@@ -132,7 +132,7 @@ def test_a_generated_client_syncs_in_forty_lines_and_its_second_run_sends_no_eve
 
 @pytest.mark.release(job="api")
 @pytest.mark.timeout(1_800)
-@pytest.mark.parametrize(("document", "seconds"), zip(DOCUMENTS, (600, 60)), ids=["api", "cluster"])
+@pytest.mark.parametrize(("document", "seconds"), [*zip(DOCUMENTS, (600, 60))], ids=["api", "cluster"])
 def test_generated_requests_find_no_server_error(cluster, env, document, seconds):
     cluster.add("sam", "--role", "supervisor", "--admin")
     cases = [Api(cluster, "crm").create() for _ in range(20)]

@@ -54,14 +54,15 @@ case has in your system. With the <code>idempotency_key</code>, you can <a href=
 </code></pre>
 <pre><code class="language-json">{
   <b>"id"</b>: <i>"0AB3K9T2M4QXC"</i>, <b>"number"</b>: 104217, <b>"version"</b>: 1, <b>"status"</b>: <i>"new"</i>, <b>"assignee"</b>: null,
-  <b>"created_at"</b>: <i>"2026-12-30T09:30:00.000Z"</i>, <b>"…"</b>: <i>"…"</i>
+  <b>"created_at"</b>: <i>"2026-12-30T09:30:00.000Z"</i>, <b>"idempotency_key"</b>: <i>"create-order-4711"</i>,
+  <b>"unchanged"</b>: false, <b>"not_mentioned"</b>: [], <b>"blocked_sender"</b>: null, <b>"unblocked_sender"</b>: null
 }
 </code></pre>
 <p>Wherever a call takes a <code>case_id</code>, it takes the <code>number</code> too, which is what people see: #104217.</p>
 
 <h3 id="api-2-reply-to-the-customer"><a href="#api-2-reply-to-the-customer">2. Reply to the customer</a></h3>
 
-<p>Each change of a case is one <em>action</em> of <a href="#Cases/Execute"><code>Cases/Execute</code></a>. A <code>reply</code> is emailed in the company's name.</p>
+<p>Each change of a case is one <em>action</em> of <a href="#Cases/Execute"><code>Cases/Execute</code></a>. A <code>reply</code> is emailed in the company's name, if the desk has a mailbox.</p>
 <pre><code class="language-sh">curl $DESK/casecluster.v1.Cases/Execute -H &quot;Authorization: Bearer $TOKEN&quot; --json '{
   &quot;case_id&quot;: &quot;0AB3K9T2M4QXC&quot;,
   &quot;reply&quot;: {&quot;text&quot;: &quot;Your parcel left our warehouse today.&quot;}
@@ -88,13 +89,13 @@ case has in your system. With the <code>idempotency_key</code>, you can <a href=
   &quot;content&quot;: &quot;UGFpZDogNDkgRVVSCg==&quot;
 }'
 </code></pre>
-<pre><code class="language-json">{<b>"token"</b>: <i>"ccf_Zk3vQ8"</i>}
+<pre><code class="language-json">{<b>"token"</b>: <i>"AT6tV96rfTgc3AmMXEHIomHA"</i>}
 </code></pre>
 <p>Then name its token in a <code>reply</code>, or in a <code>note</code>, which only staff can read:</p>
 <pre><code class="language-sh">curl $DESK/casecluster.v1.Cases/Execute -H &quot;Authorization: Bearer $TOKEN&quot; --json '{
   &quot;case_id&quot;: &quot;0AB3K9T2M4QXC&quot;,
   &quot;note&quot;: {&quot;text&quot;: &quot;The receipt, from the shop.&quot;},
-  &quot;attachments&quot;: [&quot;ccf_Zk3vQ8&quot;]
+  &quot;attachments&quot;: [&quot;AT6tV96rfTgc3AmMXEHIomHA&quot;]
 }'
 </code></pre>
 <pre><code class="language-json">{<b>"id"</b>: <i>"0AB3K9T2M4QXC"</i>, <b>"version"</b>: 4, <b>"…"</b>: <i>"…"</i>}
@@ -223,7 +224,7 @@ An admin must have defined the custom field <code>plan</code>, under <strong>Set
   &quot;external_id&quot;: &quot;contact-88&quot;
 }'
 </code></pre>
-<pre><code class="language-json">{<b>"id"</b>: <i>"profile-0AB3KA07W5R2H"</i>, <b>"version"</b>: 1, <b>"…"</b>: <i>"…"</i>}
+<pre><code class="language-json">{<b>"id"</b>: <i>"profile-0AB3KA07W5R2H"</i>, <b>"version"</b>: 1}
 </code></pre>
 <p>From then on, your own ID finds them, with their cases. An unknown customer is a 404.</p>
 <pre><code class="language-sh">curl $DESK/casecluster.v1.Customers/Get -H &quot;Authorization: Bearer $TOKEN&quot; --json '{&quot;external_id&quot;: &quot;contact-88&quot;}'
