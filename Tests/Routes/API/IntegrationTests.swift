@@ -129,7 +129,7 @@ import Testing
                 try await node.ctl("search invoice", as: crm.client).texts("id") == [id]
             }
             let other: JSON = ["case_id": "\(office.cases[1])"]
-            check(try await crm.status("Cases/Get", other), is: 403)
+            check(try await crm.status("Cases/Get", other), is: 404)
             let words = other.merging(["reply": ["text": "Hi", "from_customer": true]])
             check(try await crm.status("Cases/Execute", words), is: 403)
             check(try await crm.status("Customers/Get", ["customer": "kofi@example.com"]), is: 404)

@@ -11,9 +11,10 @@ extension ForwardedMessage {
         func info(_ name: String) -> String? { mail?.info.first { $0.name == name }?.value }
         var (name, address) = (info("from-name") ?? "", info("from") ?? "")
         var customer = entry.role == .requester ? entry.by : nil
-        // The chat and the form create a case in their own name, with the visitor's words.
+        // The chat, the form and an integration create a case in their own name, with the
+        // customer's words.
         if case .created(let new) = entry.event,
-            entry.by.rawValue.hasPrefix(IdempotencyScope.channelPrefix)
+            entry.via != nil || entry.by.rawValue.hasPrefix(IdempotencyScope.channelPrefix)
         {
             customer = new.requester.identity
         }

@@ -73,6 +73,7 @@ import Testing
             ("role", { $0.role = .supervisor }),
             ("action", { $0.action = .resume }),
             ("isByLink", { $0.isByLink = true }),
+            ("via", { $0.via = UserID("crm") }),
             ("firstEntry", { $0.firstEntry += 1 }),
             ("entryCount", { $0.entryCount += 1 }),
             ("publicEntryCount", { $0.publicEntryCount += 1 }),

@@ -87,7 +87,7 @@ import Testing
         try act(.reply(CaseMessage(text: "The red one.")), by: .requester, after: 9_000)
         try act(.update(FieldUpdate(priority: .high)), by: .assignee)
         // Staff have had the case for three steps of ten seconds.
-        #expect(left(.solution) == 3_000 - 30)
+        #expect(left(.solution) == Int64(3_000 - 30))
     }
 
     /// A deadline that was marked `near` or `late` keeps that mark when its timer is paused. It
