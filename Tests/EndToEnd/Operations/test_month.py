@@ -21,7 +21,7 @@ DAILY = ("--days", str(DAYS), "--group-by", "day", "--group-by", "queue", "--gro
 REPORTS = [(MONTH, by, {}) for by in (None, "hour", "day", "week", "month", *DIMENSIONS)] + [
     (WEEK, "queue", {}), (WEEK, "agent", {"queue": "billing"}), (MONTH, "day", {"tag": "vip"}), (MONTH, "week", {"agent": "eva"}),
     (MONTH, "tag", {"team": "default", "channel": "email"})]
-# The entries that only timers and two-step actions make, as action or field, and the author's type.
+# The entries that only timers and two-step actions make, as action, kind or field, and the author's type.
 TRACES = [("close_by_timer", "system"), ("archive", "system"), ("no_reply", "system"), ("sla", "system"), ("undo_transfer", "agent"),
           ("undo_merge", "agent"), ("reopened", "customer")]
 
@@ -143,7 +143,7 @@ def test_every_metric_of_a_month_equals_a_count_from_the_export(cluster, relay, 
     assert not wrong, "\n".join(wrong[:40])
 
     assert not [event for events in (ORIGINS, *NEXT.values()) for event in events if not month.done[event]]
-    assert not set(TRACES) - {(line[key], line["author"]["type"]) for line in export if "case_id" in line for key in ("action", "field")}
+    assert not set(TRACES) - {(line[key], line["author"]["type"]) for line in export if "case_id" in line for key in ("action", "kind", "field")}
     assert all(total[name] for name in SUMS), total
     # A backlog is compared on each day, and may by chance be empty on the last.
     days = reports[REPORTS.index((MONTH, "day", {}))]

@@ -197,7 +197,7 @@ import Testing
         node.advance(by: .hours(5))
         try await node.ctl("case resolve \(ids[1]) Refunded.", as: sam)
         try await until("the third case is overdue") {
-            try await node.ctl("case history \(ids[2])", as: sam).having("field", "sla")
+            try await node.ctl("case history \(ids[2])", as: sam).having("kind", "sla")
                 .texts("new_value").contains("overdue")
         }
         node.advance(by: .days(7))

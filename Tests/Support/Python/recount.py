@@ -111,8 +111,8 @@ class Life:
         self.follow(fields, author is not None)
         self.end(entries, in_time["solution"], author is not None)
         for entry in entries:
-            if entry["field"] == "sla" and entry["new_value"] == "overdue":
-                self.judge(target if entry["old_value"] == "response" else "solution", self.assignee, False)
+            if entry["kind"] == "sla" and entry["new_value"] == "overdue":
+                self.judge(target if entry["field"] == "response" else "solution", self.assignee, False)
         self.run_clocks(entries, author is not None)
 
     def begin(self, entries):

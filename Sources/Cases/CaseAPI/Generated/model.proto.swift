@@ -513,9 +513,14 @@ public enum EntryKind: UInt8, ProtoEnumeration {
     case reply = 2
     /// An internal note. Staff only.
     case note = 3
-    /// The status changed.
+    /// The status changed, if `field` is `status`. Further entries of the same version give details:
+    /// `escalation` (`new_value` is the target), `parked` (until `new_value`), `waiting` (on the
+    /// `requester`, or on the third party in `new_value`), `resolved` (it closes at `new_value`) and
+    /// `reopened`.
     case status = 4
-    /// The assignee or the queue changed, or an offer was declined.
+    /// The `assignee`, `queue` or `team` changed, as `field` says. With `offer`, the new assignee has yet
+    /// to accept the case: it returns to the status `old_value` if they decline, or at the time
+    /// `new_value`, if there is one. With `declined_by`, the user `new_value` did not accept it.
     case assignment = 5
     /// A field, tag or link changed. If `field` is `triggers`, the text instead names the triggers that
     /// acted on the new case, one on each line, for staff only.
@@ -541,6 +546,12 @@ public enum EntryKind: UInt8, ProtoEnumeration {
     /// `new_value`. `held` has a `HoldReason` in `new_value`. `sent` and `discarded` end it. Staff only,
     /// and AI agents get no content.
     case scheduledReply = 150
+    /// An SLA target is near or has passed. `field` is `response` or `resolution`, and `new_value` is
+    /// `due_soon` or `overdue`. Staff only.
+    case sla = 17
+    /// A supervisor alert was `raised`, with an `AlertReason` in `new_value`, or `dismissed`, as `field`
+    /// says. Staff only.
+    case alert = 18
 
     public var label: String {
         switch self {
@@ -558,6 +569,8 @@ public enum EntryKind: UInt8, ProtoEnumeration {
         case .review: "review"
         case .redaction: "redaction"
         case .scheduledReply: "scheduled-reply"
+        case .sla: "sla"
+        case .alert: "alert"
         }
     }
 }
@@ -2240,7 +2253,8 @@ public struct Entry: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.plainText }
         _modify { Box.makeUnique(&box); yield &box.value.plainText }
     }
-    /// The field, tag or link that changed, or null.
+    /// The subject of the change, such as `status`, `title`, `tag` or `fields.plan`. `EntryKind` has
+    /// the details. Null for a message.
     public var field: String {
         get { box.value.field }
         _modify { Box.makeUnique(&box); yield &box.value.field }
@@ -2302,8 +2316,8 @@ public struct Entry: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.senderVerified }
         _modify { Box.makeUnique(&box); yield &box.value.senderVerified }
     }
-    /// For an email of a third party or a delivery report: true if it answers one of the case's emails.
-    /// Null for other entries.
+    /// Concerns only incoming email from a third party, also automated: true if it answers an email
+    /// that this case has sent. Null for all other entries, also for replies by staff and the customer.
     public var isReply: Bool? {
         get { box.value.isReply }
         _modify { Box.makeUnique(&box); yield &box.value.isReply }
@@ -2451,7 +2465,7 @@ public struct Receipt: Hashable, Sendable, CallMessage {
     public var statusIfKnown: CaseStatus?
     /// The case's assignee after the change. Null if there is none.
     public var assignee: String = ""
-    /// The time of the change.
+    /// The time of this change. It is the time at which the case was created only after `Create`.
     package var createdAtMs: Int64 = 0
     /// The key under which this result is stored. The caller provided it, or the server generated it.
     public var idempotencyKey: String = ""

@@ -19,7 +19,7 @@ enum ChatHint 1 typing 2 left 3 back 4 seen
 enum CallState 1 ringing 2 answered 3 ended 4 missed
 enum Scoring 1 lexical 2 hybrid
 enum AlertReason 1 response_overdue 2 resolution_overdue 3 urgent
-enum EntryKind 1 created 2 reply 3 note 4 status 5 assignment 6 field 7 interaction 8 rating 9 erased 10 delivery 15 draft 16 review 145 redaction 150 scheduled_reply
+enum EntryKind 1 created 2 reply 3 note 4 status 5 assignment 6 field 7 interaction 8 rating 9 erased 10 delivery 15 draft 16 review 145 redaction 150 scheduled_reply 17 sla 18 alert
 enum AuthorType 1 customer 2 third_party 3 agent 4 ai_agent 5 integration 6 system
 enum RestoreStage 1 closed 2 opening 3 read_only
 enum ProblemKind 1 mailbox 2 relay 3 backup 4 disk 5 certificate 6 node_down 7 queue_without_agents 8 search_index 9 embeddings 10 language_model 11 webhook 15 damaged_data 17 suspended_cases 50 webhook_set_aside

@@ -179,7 +179,7 @@ extension ChatMessage {
 }
 
 extension Receipt {
-    /// The time of the change.
+    /// The time of this change. It is the time at which the case was created only after `Create`.
     public var createdAt: Date {
         get { Date(milliseconds: createdAtMs) }
         set { createdAtMs = newValue.milliseconds }

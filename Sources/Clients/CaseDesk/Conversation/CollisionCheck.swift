@@ -35,7 +35,7 @@ struct CollisionCheck {
         let isOffer = entry.newValue == CaseStatus.assigned.label || entry.actionName == .decline
         let isTransition =
             entry.kind == .assignment
-            ? !entry.newValue.isEmpty && entry.newValue != writer
+            ? !entry.newValue.isEmpty && entry.newValue != writer && entry.field != "offer"
             : entry.kind == .status && !isOffer
         switch entry.role {
         case .aiAgent: return isWritten && entry.kind == .reply

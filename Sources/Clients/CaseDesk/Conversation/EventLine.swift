@@ -40,8 +40,8 @@ struct EventLine {
         case (.reply, _) where isAutomatic && entry.text.isEmpty:
             t.markup("Reminder sent to the customer")
         case (.status, "status"): statusChange
-        case (.status, "alert"): "\(t.alert(AlertReason(label: entry.newValue)))"
-        case (.status, "alert_dismissed"): t.markup("Supervisor alert dismissed by \(actor)")
+        case (.alert, "raised"): "\(t.alert(AlertReason(label: entry.newValue)))"
+        case (.alert, "dismissed"): t.markup("Supervisor alert dismissed by \(actor)")
         case (.status, "escalation"): escalation
         case (.status, "parked"): parking
         case (.status, "waiting") where entry.newValue != "requester":

@@ -52,7 +52,7 @@ struct ShownCase: Sendable {
     /// A kind that is not listed counts as a change of the earlier entries, which is always correct.
     private func leavesEarlierAlone(_ entry: Entry) -> Bool {
         switch entry.kind {
-        case .reply, .note, .review, .rating, .draft, .scheduledReply: true
+        case .reply, .note, .review, .rating, .draft, .scheduledReply, .sla, .alert: true
         case .status:
             entry.newValue != CaseStatus.closed.label && entry.newValue != CaseStatus.deleted.label
         case .delivery: entry.entry > after

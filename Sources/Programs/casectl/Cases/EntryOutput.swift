@@ -84,7 +84,7 @@ extension Entry {
         if kind == .delivery { parts += to }
         if !oldValue.isEmpty || !newValue.isEmpty {
             // The nodes write the times of these changes as text, in UTC.
-            let hasTimes = ["parked", "resolved", "scheduled"].contains(field)
+            let hasTimes = ["parked", "resolved", "scheduled", "offer"].contains(field)
             let values = [oldValue, newValue].map { value in
                 (hasTimes ? Times.calendarTime(value) : nil).map(Times.text)
                     ?? (value.isEmpty ? "-" : value)

@@ -137,9 +137,12 @@ import Testing
                     "p"
                 ),
                 (
-                    .assignedFrom(.escalated, until: nil), .assignment, "", "assigned_from", "",
-                    "escalated"
+                    .assignedFrom(.escalated, until: nil), .assignment, "", "offer", "escalated",
+                    ""
                 ),
+                (.sla(.answer, isLate: true), .sla, "", "response", "", "overdue"),
+                (.supervisorAlerted(.urgent), .alert, "", "raised", "", "urgent"),
+                (.alertDismissed, .alert, "", "dismissed", "", ""),
                 (.declined(by: anna), .assignment, "", "declined_by", "", "anna"),
                 (
                     .resolved(at: .zero, dueAt: at), .status, "", "resolved",

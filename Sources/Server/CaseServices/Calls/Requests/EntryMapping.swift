@@ -115,8 +115,8 @@ extension Entry {
         case .waiting(.requester): set(.status, field: "waiting", to: "requester")
         case .waiting(.external(let party, let reason)):
             set(.status, text: reason, field: "waiting", to: party)
-        case .assignedFrom(let status, _):
-            set(.assignment, field: "assigned_from", to: status.label)
+        case .assignedFrom(let status, let until):
+            set(.assignment, field: "offer", from: status.label, to: until?.description ?? "")
         case .declined(let by): set(.assignment, field: "declined_by", to: by.rawValue)
         case .resolved(let at, let dueAt):
             set(.status, field: "resolved", from: at.description, to: dueAt.description)
@@ -140,20 +140,16 @@ extension Entry {
             kind = .redaction
             (entry, attachment) = (redaction.entry, redaction.attachment)
         case .sla(let goal, let isLate):
-            set(
-                .status,
-                field: "sla",
-                from: goal == .answer ? "response" : "resolution",
-                to: isLate ? "overdue" : "due_soon"
-            )
-        case .supervisorAlerted(let reason): set(.status, field: "alert", to: reason.word)
+            let target = goal == .answer ? "response" : "resolution"
+            set(.sla, field: target, to: isLate ? "overdue" : "due_soon")
+        case .supervisorAlerted(let reason): set(.alert, field: "raised", to: reason.word)
         case .senderMarked(let sender):
             set(.field, field: "sender", from: sender.email, to: sender.kind.word)
         case .reviewed(let review):
             set(.review, text: review.comment, field: "rating", to: "\(review.rating)")
         case .triggered(let run):
             set(.field, text: run.names.joined(separator: "\n"), field: "triggers")
-        case .alertDismissed: set(.status, field: "alert_dismissed")
+        case .alertDismissed: set(.alert, field: "dismissed")
         case .repliesUnseen(_, let mail):
             set(.delivery, field: mail == nil ? "no_email" : "emailed")
             to = mail.map { [$0.sentTo] } ?? []

@@ -50,7 +50,7 @@ import Testing
         let history = try await node.call(CasesMethods.listEntries, token: boss) {
             $0.caseIDText = id
         }
-        let marks = history.entries.filter { $0.field == "sla" }
+        let marks = history.entries.filter { $0.kind == .sla }
         #expect(marks.map(\.newValue) == ["due_soon", "overdue"])
         let list = try await node.call(CasesMethods.list, token: boss) { $0.order = .due }
         let times = list.cases.map {
