@@ -13,6 +13,8 @@ extension CommandContext {
         case .update(let update):
             // A customer could otherwise guess the values that only staff may read.
             guard actor.role != .requester else { return false }
+            // An internal title is compared as if it were empty, but no title may be.
+            guard update.title?.isBlank != true else { return false }
             do { return try changes(update).isEmpty } catch { return false }
         case .addTag(let tag): return record.has(tag: tag)
         case .removeTag(let tag): return !record.has(tag: tag)
