@@ -143,7 +143,8 @@ class Page:
 
     def text(self, *shortcuts):
         links = "".join(f'<a href="{path}">{words}</a>' for path, words in shortcuts)
-        return "\n".join([f'<nav id="contents" aria-label="Contents"><a class="home" href="/api">CaseCluster API</a><p>{links}</p><hr>', *self.navigation,
+        return "\n".join([f'<header><a class="home" href="/api">CaseCluster API</a><p>{links}</p></header>',
+                          '<nav id="contents" aria-label="Contents">', *self.navigation,
                           "</nav><main>", *self.body, '</main><a class="up" href="#contents">Contents</a>'])
 
 

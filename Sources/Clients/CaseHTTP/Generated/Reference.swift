@@ -2,7 +2,8 @@
 
 
 let referenceBody = ###"""
-<nav id="contents" aria-label="Contents"><a class="home" href="/api">CaseCluster API</a><p><a href="#reference">All calls</a><a href="#webhooks">Webhooks</a><a href="/openapi.json">OpenAPI</a></p><hr>
+<header><a class="home" href="/api">CaseCluster API</a><p><a href="#reference">All calls</a><a href="#webhooks">Webhooks</a><a href="/openapi.json">OpenAPI</a></p></header>
+<nav id="contents" aria-label="Contents">
 <details open><summary>The HTTP API</summary><a href="#api" class="level1">Overview</a><a href="#api-a-token" class="level2">A token</a><a href="#api-ten-common-tasks" class="level2">Ten common tasks</a><a href="#api-1-create-a-case" class="level3">1. Create a case</a><a href="#api-2-reply-to-the-customer" class="level3">2. Reply to the customer</a><a href="#api-3-add-a-note-with-an-attachment" class="level3">3. Add a note with an attachment</a><a href="#api-4-read-the-conversation" class="level3">4. Read the conversation</a><a href="#api-5-download-an-attachment" class="level3">5. Download an attachment</a><a href="#api-6-update-a-case" class="level3">6. Update a case</a><a href="#api-7-read-a-case" class="level3">7. Read a case</a><a href="#api-8-list-cases" class="level3">8. List cases</a><a href="#api-9-search" class="level3">9. Search</a><a href="#api-10-update-and-find-a-customer" class="level3">10. Update and find a customer</a><a href="#api-what-an-integration-may-do" class="level2">What an integration may do</a><a href="#api-keeping-a-crm-in-step" class="level2">Keeping a CRM in step</a><a href="#api-users-queues-and-other-settings" class="level2">Users, queues and other settings</a><a href="#api-the-json" class="level2">The JSON</a><a href="#api-paging" class="level2">Paging</a><a href="#api-errors" class="level2">Errors</a><a href="#api-retries" class="level2">Retries</a><a href="#api-limits" class="level2">Limits</a><a href="#api-client-libraries" class="level2">Client libraries</a><a href="#api-open-in-crm" class="level2">Open in CRM</a></details>
 <details><summary>Webhooks</summary><a href="#webhooks" class="level1">Overview</a><a href="#webhooks-an-event" class="level2">An event</a><a href="#webhooks-types" class="level2">Types</a><a href="#webhooks-keep-a-copy" class="level2">Keep a copy</a><a href="#webhooks-answer-and-verify" class="level2">Answer and verify</a><a href="#webhooks-when-the-receiver-fails" class="level2">When the receiver fails</a><a href="#webhooks-a-chat-room" class="level2">A chat room</a><a href="#webhooks-private-networks" class="level2">Private networks</a></details>
 <hr>
@@ -281,7 +282,8 @@ and a mailbox's address stay too.</li>
 
 <h2 id="api-the-json"><a href="#api-the-json">The JSON</a></h2>
 
-<p>The API, webhooks, exports and <code>casectl -o json</code> all write the same JSON.</p>
+<p>The API, webhooks, exports and <code>casectl -o json</code> all write the same JSON. <code>casectl</code> leaves out a response's wrapper: it writes the object
+that the command is about, or one line for each item of a list.</p>
 <ul>
 <li><strong>A response has every key.</strong> A value that is not set is <code>null</code>, and an empty list is <code>[]</code>. Later releases add keys and values, such as a new status.</li>
 <li><strong>A request needs only its required keys.</strong> An unknown key is an error. A read-only key is ignored, so you can send back what you have read.</li>
@@ -980,7 +982,8 @@ and at each connection. So redirects are not followed, and no proxy is used. <co
 """###
 
 let clusterReferenceBody = ###"""
-<nav id="contents" aria-label="Contents"><a class="home" href="/api">CaseCluster API</a><p><a href="/api/cluster/openapi.json">OpenAPI</a></p><hr>
+<header><a class="home" href="/api">CaseCluster API</a><p><a href="/api/cluster/openapi.json">OpenAPI</a></p></header>
+<nav id="contents" aria-label="Contents">
 <details open><summary>Cluster</summary><a href="#Cluster">Overview</a><a href="#Cluster/Status">Status</a><a href="#Cluster/GetSettings">GetSettings</a><a href="#Cluster/SetSetting">SetSetting</a><a href="#Cluster/SetSettings">SetSettings</a><a href="#Cluster/ListArchiveRuns">ListArchiveRuns</a><a href="#Cluster/Checksums">Checksums</a><a href="#Cluster/VerifyReplicas">VerifyReplicas</a><a href="#Cluster/DrainNode">DrainNode</a><a href="#Cluster/DecommissionNode">DecommissionNode</a><a href="#Cluster/ReadmitNode">ReadmitNode</a><a href="#Cluster/Load">Load</a><a href="#Cluster/ConfirmClock">ConfirmClock</a><a href="#Cluster/Upgrade">Upgrade</a></details>
 <details open><summary>Backups</summary><a href="#Backups">Overview</a><a href="#Backups/Create">Create</a><a href="#Backups/Status">Status</a><a href="#Backups/Verify">Verify</a><a href="#Backups/CheckRescueFile">CheckRescueFile</a><a href="#Backups/Stop">Stop</a><a href="#Backups/Open">Open</a></details>
 <details open><summary>Health</summary><a href="#Health">Overview</a><a href="#Health/Check">Check</a></details>
