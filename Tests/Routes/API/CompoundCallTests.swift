@@ -82,7 +82,10 @@ import Testing
                     ["update": ["add_tags": ["a"], "remove_tags": ["a"]]], "invalid",
                     "update.remove_tags[0]"
                 ),
-                (["macro": ["name": "Move"]], "wrong-status", "macro.queue"),
+                (["macro": ["name": "Move"]], "wrong-status", "macro.name"),
+                (["macro": ["name": "Move", "add_tags": ["y"]]], "wrong-status", "macro.name"),
+                (["macro": ["name": "Move", "status": "resolved"]], "invalid", "macro.name"),
+                (["macro": ["queue": "billing"]], "wrong-status", "macro.queue"),
                 (["macro": ["name": "Gone"]], "not-found", "macro.name"),
                 (["macro": ["status": "closed"]], "invalid", "macro.status"),
                 (["macro": [:]], "invalid", "macro"),
@@ -145,9 +148,11 @@ import Testing
             let answered = try await office.mail("Three")
             var cases: [JSON] = []
             for id in [plain, tagged, answered] {
-                cases.append(["id": "\(id)", "version": try await office.shown(id)["version"]])
+                cases.append([
+                    "case_id": "\(id)", "seen_version": try await office.shown(id)["version"],
+                ])
             }
-            cases += [["id": "999999"], ["id": "\(plain)"]]
+            cases += [["case_id": 999_999], ["case_id": "\(plain)"]]
             try await office.execute(tagged, ["add_tag": ["tag": "vip"]])
             try await office.mail("Re: Three", answers: answered, text: "One more thing.")
             let request: JSON = [
@@ -157,7 +162,9 @@ import Testing
             let results = try await node.call("Cases/Bulk", request, as: office.eva)["results"]
             check(results.texts("outcome"), is: ["done", "done", "refused", "failed"])
             check(results[2]["error"].pick("code", "kind"), is: ["aborted", "stale-version"])
-            check(results[3].pick("id", "receipt"), is: ["999999", .null])
+            check(results[2]["error"]["field"], is: "cases[2].seen_version")
+            check(results[3].pick("case_id", "receipt"), is: ["999999", .null])
+            check(results[3]["error"]["field"], is: "cases[3].case_id")
             check(
                 try await node.call("Cases/Bulk", request, as: office.eva)["results"],
                 is: results
@@ -171,7 +178,10 @@ import Testing
 
             let before = try await office.shown(plain)
             let faults: [(JSON, JSON)] = [
-                (["cases": [cases[4], ["id": "?"]], "note": ["text": "No."]], "cases[1].id"),
+                (
+                    ["cases": [cases[4], ["case_id": "?"]], "note": ["text": "No."]],
+                    "cases[1].case_id"
+                ),
                 (["cases": [cases[4]], "update": ["queue": "none"]], "update.queue"),
                 (
                     ["cases": .array(Array(repeating: cases[4], count: 101)), "delete": [:]],
@@ -187,6 +197,33 @@ import Testing
         }
     }
 
+    @Test func aBulkCallChecksTheVersionsOfEachCaseAsExecuteDoes() async throws {
+        try await withOffice { office, node in
+            let id = try await office.mail("One")
+            let before = try await office.shown(id)
+            let target: JSON = ["case_id": before["number"]]
+            func update(_ version: String, priority: JSON) async throws -> JSON {
+                let request: JSON = [
+                    "cases": [target.merging(.object([version: before["version"]]))],
+                    "update": ["priority": priority],
+                ]
+                return try await node.call("Cases/Bulk", request, as: office.sam)["results"][0]
+            }
+            try await office.execute(id, ["add_tag": ["tag": "vip"]])
+            check(
+                try await update("expected_version", priority: "low")["error"].pick(
+                    "kind",
+                    "field"
+                ),
+                is: ["stale-version", "cases[0].expected_version"]
+            )
+            check(try await update("seen_version", priority: "low")["outcome"], is: "done")
+            try await office.mail("Re: One", answers: id, text: "One more thing.")
+            check(try await update("seen_version", priority: "high")["outcome"], is: "refused")
+            check(try await office.shown(id)["priority"], is: "low")
+        }
+    }
+
     @Test func reassignAllSetsTheAgentToAwayAndMovesTheirCases() async throws {
         try await withOffice { office, node in
             let ids = [try await office.open("One"), try await office.open("Two")]
@@ -195,7 +232,9 @@ import Testing
             check(denied.status, is: 403)
             try await node.ctl("agent presence available", as: office.eva)
             let moved = try await node.call("Cases/ReassignAll", request, as: office.sam)
-            check(Set(moved["results"].having("outcome", "done").texts("id")).isSuperset(of: ids))
+            check(
+                Set(moved["results"].having("outcome", "done").texts("case_id")).isSuperset(of: ids)
+            )
             for id in ids { check(try await office.shown(id)["assignee"], is: "sam") }
             check(try await office.eva.directory.me().available, is: false)
         }

@@ -19,7 +19,7 @@ import Testing
             for _ in 1...2 {
                 let run = try await bulk("--note 'Same outage' --idempotency-key one")
                 check(run.status, is: 2)
-                check(try run.lines.texts("id"), is: ids)
+                check(try run.lines.texts("case_id"), is: ids)
                 check(try run.lines.texts("outcome"), is: ["refused", "done", "done", "done"])
                 check(run.errors, has: "\(ids[0]): ")
                 check(run.errors, has: "wrong-status")
@@ -30,7 +30,7 @@ import Testing
             for words in ["--delete", "--restore"] {
                 let run = try await bulk(words)
                 check(run.status, is: 0)
-                check(try run.lines.having("outcome", "done").texts("id"), is: ids)
+                check(try run.lines.having("outcome", "done").texts("case_id"), is: ids)
             }
         }
     }

@@ -154,7 +154,7 @@ extension Brand {
 
 extension BulkCase {
     public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.id.utf8.count, "id", max: 320)
+        try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
     }
 }
 
@@ -1342,6 +1342,18 @@ extension Widget {
 extension BlockedSender {
     public mutating func visitCaseIDs(_ visit: (inout String) -> Void) {
         visit(&self.caseIDText)
+    }
+}
+
+extension BulkCase {
+    public mutating func visitCaseIDs(_ visit: (inout String) -> Void) {
+        visit(&self.caseIDText)
+    }
+}
+
+extension BulkRequest {
+    public mutating func visitCaseIDs(_ visit: (inout String) -> Void) {
+        for index in self.cases.indices { self.cases[index].visitCaseIDs(visit) }
     }
 }
 

@@ -1372,25 +1372,37 @@ public struct BulkRequest: Hashable, Sendable, CallMessage, CustomReflectable {
 
 /// One case of a bulk action.
 public struct BulkCase: Hashable, Sendable, CallMessage {
-    /// The case's ID, or its number in quotes.
-    public var id: String = ""
-    /// The version that the caller has seen. An action that replies to the case or ends it is refused
-    /// with `stale-version` if a message came later. Other changes do not count.
-    public var version: UInt64?
+    /// The case's ID or number.
+    package var caseIDText: String = ""
+    /// The case version up to which the caller has read the messages. The action is refused with
+    /// `stale-version` if a message from or to the customer came later, or the customer was changed.
+    /// Other changes do not count.
+    public var seenVersion: UInt64?
+    /// The `version` of the case that the caller last read. If the case has another one now, the
+    /// action is refused with `stale-version`.
+    public var expectedVersion: UInt64?
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.optional(2, self.version)
-        writer.plain(1, self.id)
+        writer.optional(3, self.expectedVersion)
+        writer.optional(2, self.seenVersion)
+        writer.plain(1, self.caseIDText)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.id = try reader.plain(1)
-        self.version = try reader.optional(2)
+        self.caseIDText = try reader.plain(1)
+        self.seenVersion = try reader.optional(2)
+        self.expectedVersion = try reader.optional(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "seen_version", 3: "expected_version"] }
+
+    /// The case's ID or number.
+    public var caseID: CaseID? {
+        get { CaseID(caseIDText) }
+        set { caseIDText = newValue?.description ?? "" }
+    }
 }
 
 /// The results of a bulk action.
@@ -1414,7 +1426,7 @@ public struct BulkResponse: Hashable, Sendable, CallMessage {
 /// The result of an action on one of several cases.
 public struct BulkCaseResult: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
-        internal var id: String = ""
+        internal var caseID: String = ""
         internal var outcomeIfKnown: BulkOutcome?
         internal var receipt: Receipt?
         internal var error: BulkError?
@@ -1425,11 +1437,11 @@ public struct BulkCaseResult: Hashable, Sendable, CallMessage, CustomReflectable
             writer.optional(4, self.error)
             writer.optional(3, self.receipt)
             writer.optional(2, self.outcomeIfKnown)
-            writer.plain(1, self.id)
+            writer.plain(1, self.caseID)
         }
 
         internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-            self.id = try reader.plain(1)
+            self.caseID = try reader.plain(1)
             self.outcomeIfKnown = try reader.known(2)
             self.receipt = try reader.optional(3)
             self.error = try reader.optional(4)
@@ -1438,10 +1450,10 @@ public struct BulkCaseResult: Hashable, Sendable, CallMessage, CustomReflectable
 
     var box: Box<Fields>
 
-    /// The case, as the request named it.
-    public var id: String {
-        get { box.value.id }
-        _modify { Box.makeUnique(&box); yield &box.value.id }
+    /// The case's ID or number, as the request named it.
+    public var caseID: String {
+        get { box.value.caseID }
+        _modify { Box.makeUnique(&box); yield &box.value.caseID }
     }
     /// Says whether the action was done.
     public var outcomeIfKnown: BulkOutcome? {
@@ -1470,7 +1482,7 @@ public struct BulkCaseResult: Hashable, Sendable, CallMessage, CustomReflectable
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "outcome", 3: "receipt", 4: "error"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "outcome", 3: "receipt", 4: "error"] }
 
     /// Says whether the action was done.
     public var outcome: BulkOutcome {

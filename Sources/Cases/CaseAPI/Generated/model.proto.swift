@@ -1476,7 +1476,8 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.lastMessage }
     }
     /// The actions that the caller may perform now, as `Cases/Execute` names them, such as `reply` or
-    /// `resolve`. Only `Cases/Get` returns them.
+    /// `resolve`. Only `Cases/Get` and exports fill it. In lists, searches, watches and webhooks it is
+    /// always empty, which does not mean that nothing is allowed.
     public var actions: [String] {
         get { box.value.actions }
         _modify { Box.makeUnique(&box); yield &box.value.actions }

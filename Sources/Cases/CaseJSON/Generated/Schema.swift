@@ -1421,10 +1421,11 @@ field BulkRequest 17 close CloseAction optional nullable oneof=action
 field BulkRequest 18 mark_spam EmptyAction optional nullable oneof=action
 field BulkRequest 19 delete ReasonAction optional nullable oneof=action
 field BulkRequest 20 restore EmptyAction optional nullable oneof=action
-field BulkCase 1 id string required
-field BulkCase 2 version uint64 optional nullable
+field BulkCase 1 case_id case required
+field BulkCase 2 seen_version uint64 optional nullable
+field BulkCase 3 expected_version uint64 optional nullable
 field BulkResponse 1 results BulkCaseResult list
-field BulkCaseResult 1 id string required
+field BulkCaseResult 1 case_id string required
 field BulkCaseResult 2 outcome BulkOutcome required
 field BulkCaseResult 3 receipt Receipt optional nullable
 field BulkCaseResult 4 error BulkError optional nullable

@@ -95,6 +95,15 @@ struct BulkForm {
         return steps
     }
 
+    /// True if the action answers or ends a case, which must not happen over an unread message.
+    var needsReading: Bool {
+        switch kind {
+        case .reply, .resolve, .close, .spam, .delete: true
+        case .macro: !form["text"].isEmpty || steps.status != nil
+        case .transfer, .priority, .tags, .note, .take, .assign, .restore: false
+        }
+    }
+
     /// Returns nil if a field is wrong. `form` then has the error.
     mutating func request() -> BulkRequest? {
         var request = BulkRequest()

@@ -76,7 +76,10 @@ extension DeskRoutes {
             var request = action
             request.idempotencyKey = round == 0 ? key : "\(key)#\(round)"
             request.cases = batch.map { target in
-                BulkCase.with { ($0.id, $0.version) = (target.id.description, target.version) }
+                BulkCase.with {
+                    $0.caseID = target.id
+                    if bulk.needsReading { $0.seenVersion = target.version }
+                }
             }
             do throws(CaseClientError) {
                 let results = try await client.cases.bulk(request, options: options)

@@ -67,25 +67,25 @@ struct BulkChoice: ParsableArguments {
         }
     }
 
-    /// Returns the action, and whether it writes to customers.
+    /// Returns the action, whether it writes to customers, and whether it ends their cases.
     /// Refuses a reply with an unknown placeholder, unless `isSure`.
     func action(
         _ session: Session,
         isSure: Bool
-    ) async throws -> (BulkRequest.Action, isReply: Bool) {
+    ) async throws -> (BulkRequest.Action, isReply: Bool, endsCase: Bool) {
         if let note {
             let text = try Texts.read(note)
-            return (.note(.with { $0.text = text }), false)
+            return (.note(.with { $0.text = text }), false, false)
         }
-        if assign == "me" { return (.assignToMe(EmptyAction()), false) }
-        if let assign { return (.update(.with { $0.assignee = assign }), false) }
+        if assign == "me" { return (.assignToMe(EmptyAction()), false, false) }
+        if let assign { return (.update(.with { $0.assignee = assign }), false, false) }
         if let close {
             let notes = try Texts.read(close)
-            return (.close(.with { $0.notes = notes }), false)
+            return (.close(.with { $0.notes = notes }), false, true)
         }
-        if spam { return (.markSpam(EmptyAction()), false) }
-        if delete { return (.delete(ReasonAction()), false) }
-        if restore { return (.restore(EmptyAction()), false) }
+        if spam { return (.markSpam(EmptyAction()), false, true) }
+        if delete { return (.delete(ReasonAction()), false, true) }
+        if restore { return (.restore(EmptyAction()), false, false) }
         var macro = SavedReply()
         if let reply {
             macro.text = try Texts.read(reply)
@@ -116,7 +116,7 @@ struct BulkChoice: ParsableArguments {
         (action.addTags, action.removeTags) = (addTag, removeTag)
         (action.priority, action.queue) = (priority, queue ?? "")
         if resolve { action.status = .resolved }
-        return (.macro(action), !macro.text.isEmpty)
+        return (.macro(action), !macro.text.isEmpty, resolve || macro.steps.status == .resolved)
     }
 }
 
@@ -138,7 +138,7 @@ extension BulkCase {
             do { listed = try JSONDecoder().decode(Listed.self, from: Data(line.utf8)) } catch {
                 throw bad
             }
-            (id, version) = (try CaseID(checking: listed.id).description, listed.version)
+            (caseID, seenVersion) = (try CaseID(checking: listed.id), listed.version)
             return
         }
         let parts = line.utf8.split(
@@ -147,8 +147,9 @@ extension BulkCase {
             omittingEmptySubsequences: false
         )
         .map { String(decoding: $0, as: UTF8.self) }
-        version = parts.count == 2 ? UInt64(parts[1]) : nil
-        guard parts.count == 1 || version != nil else { throw bad }
-        id = try CaseNumber(parts[0]) != nil ? parts[0] : CaseID(checking: parts[0]).description
+        seenVersion = parts.count == 2 ? UInt64(parts[1]) : nil
+        guard parts.count == 1 || seenVersion != nil else { throw bad }
+        caseIDText =
+            try CaseNumber(parts[0]) != nil ? parts[0] : CaseID(checking: parts[0]).description
     }
 }

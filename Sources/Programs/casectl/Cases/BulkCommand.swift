@@ -53,9 +53,13 @@ struct BulkCommand: AsyncParsableCommand {
         try await Session.run(global, waitsForNodes: true) { session in
             let words = try cases == ["-"] ? Self.standardInput() : cases
             var named: Set<String> = []
-            let targets = try words.map { try BulkCase(line: $0) }
-                .filter { named.insert($0.id).inserted }
-            let (action, isReply) = try await choice.action(session, isSure: yes)
+            var targets = try words.map { try BulkCase(line: $0) }
+                .filter { named.insert($0.caseIDText).inserted }
+            let (action, isReply, endsCase) = try await choice.action(session, isSure: yes)
+            // Only an action that answers or ends a case must not pass over an unread message.
+            if !isReply, !endsCase {
+                for index in targets.indices { targets[index].seenVersion = nil }
+            }
             let total = targets.count
             if isReply, total > 1, !yes {
                 try Terminal.confirm("Send this reply to the customers of \(total) cases?")
@@ -82,7 +86,7 @@ struct BulkCommand: AsyncParsableCommand {
                 meter.show(line)
             }
             meter.end(line)
-            for result in failures { Terminal.note("\(result.id): \(result.reason)") }
+            for result in failures { Terminal.note("\(result.caseID): \(result.reason)") }
             if session.format == .table { try Terminal.write(line + "\n") }
             guard failed > 0 else { return }
             let isOpen = failures.contains { $0.outcome != .refused }

@@ -62,7 +62,7 @@ struct AgentCommand: AsyncParsableCommand {
                 for result in page.results {
                     if let receipt = result.receipt { try session.show(receipt) }
                     guard let error = result.error else { continue }
-                    Terminal.note("\(result.id): \(error.message) (\(error.kind))")
+                    Terminal.note("\(result.caseID): \(error.message) (\(error.kind))")
                     left += 1
                 }
                 token = page.nextPageToken

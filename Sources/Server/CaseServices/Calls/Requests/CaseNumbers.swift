@@ -15,6 +15,8 @@ struct CaseNumberResolver: RequestResolver {
     let context: ServiceContext
 
     func hasAliases(in request: inout some CallMessage) -> Bool {
+        // A bulk call looks up its own numbers, so that an unknown one fails only its case.
+        guard !(request is BulkRequest) else { return false }
         var found = false
         request.visitCaseIDs { found = found || CaseNumber($0) != nil }
         return found

@@ -39,8 +39,8 @@ struct BulkService: Sendable {
         try CasesService.requireReader(actor)
         guard !request.cases.isEmpty else { throw WireError.invalid("cases", "is required") }
         for (position, target) in request.cases.enumerated()
-        where CaseID(target.id) == nil && CaseNumber(target.id) == nil {
-            throw WireError.invalid("cases[\(position)].id", "is no case ID or number")
+        where target.caseID == nil && CaseNumber(target.caseIDText) == nil {
+            throw WireError.invalid("cases[\(position)].case_id", "is no case ID or number")
         }
         var single = ExecuteRequest()
         (single.action, single.keepOpen) = (request.action?.single, request.keepOpen)
@@ -48,15 +48,21 @@ struct BulkService: Sendable {
         single.idempotencyKey =
             request.idempotencyKey.isEmpty ? Self.newKey() : request.idempotencyKey
         try await context.catchUpDirectory()
-        let needsReading = try context.parse(single, by: actor).action.needsReading
+        _ = try context.parse(single, by: actor)
         let requests = request.cases.map { target -> ExecuteRequest in
             var own = single
-            own.caseIDText = target.id
-            if needsReading { own.seenVersion = target.version }
+            own.caseIDText = target.caseIDText
+            (own.expectedVersion, own.seenVersion) = (target.expectedVersion, target.seenVersion)
             return own
         }
         var response = BulkResponse()
         response.results = await execute(requests, by: actor, reply)
+        for position in response.results.indices {
+            guard let field = response.results[position].error?.field,
+                ["case_id", "expected_version", "seen_version"].contains(field)
+            else { continue }
+            response.results[position].error?.field = "cases[\(position)].\(field)"
+        }
         return response
     }
 
@@ -194,7 +200,7 @@ struct BulkService: Sendable {
             }
             request.idempotencyKey += "/\(request.caseIDText)"
             var result = BulkCaseResult()
-            (result.id, result.outcome) = (given.caseIDText, .done)
+            (result.caseID, result.outcome) = (given.caseIDText, .done)
             result.receipt = try await reply.part(cases.execute, request)
             return result
         } catch let error as WireError {
@@ -232,9 +238,7 @@ extension BulkCaseResult {
         var failure = BulkError()
         failure.code = ErrorCode(rawValue: UInt8(clamping: status.code.rawValue)) ?? .unavailable
         (failure.message, failure.kind, failure.field) = (status.message, detail.kind, detail.field)
-        if detail.field == "case_id" { failure.field = "id" }
-        if detail.field == "expected_version" { failure.field = "version" }
-        (self.id, self.error) = (id, failure)
+        (caseID, self.error) = (id, failure)
         outcome = detail.outcomeUnknown ? .unknown : detail.refused ? .refused : .failed
     }
 }
@@ -254,16 +258,6 @@ extension BulkRequest.Action {
         case .markSpam(let body): .markSpam(body)
         case .delete(let body): .delete(body)
         case .restore(let body): .restore(body)
-        }
-    }
-}
-
-extension CaseAction {
-    /// True if the action answers or ends a case, which must not happen over an unread message.
-    fileprivate var needsReading: Bool {
-        switch self {
-        case .reply, .requestInfo, .resolve, .close, .markSpam, .delete: true
-        default: false
         }
     }
 }

@@ -171,7 +171,9 @@ struct CasesService: Sendable {
             command.attachments = try context.files(request.attachments, of: actor, in: shard)
             try action.requireImages(among: command.attachments, by: actor)
             if actor.isVisitor { try context.admitVisitors(&command) }
-            if command.hasPlaceholders { return finish(macro: command, scope, shard, reply) }
+            if case .macro(let macro)? = request.action {
+                return finish(macro, as: command, scope, shard, reply)
+            }
             guard actor.isVisitor, action.name == .reply else {
                 return finish(command, scope, shard, reply)
             }
@@ -179,17 +181,26 @@ struct CasesService: Sendable {
         }
     }
 
-    /// Fills in a macro's placeholders. The key's digest is that of the request, so a retry gets its
-    /// result even if the customer has another name by then.
+    /// Fills in a macro's placeholders and proposes it. The key's digest is that of the request, so a
+    /// retry gets its result even if the customer has another name by then.
     private func finish(
-        macro command: CaseCommand,
+        _ macro: MacroAction,
+        as command: CaseCommand,
         _ scope: IdempotencyScope,
         _ shard: GroupRoute<ShardMachine>,
         _ reply: MessageReply<Receipt>
     ) {
         Task {
             do {
-                finish(try await context.fillingPlaceholders(of: command), scope, shard, reply)
+                let filled = try await context.fillingPlaceholders(of: command)
+                assignments.propose(filled, scope: scope, to: shard) { result in
+                    let named = result.mapError {
+                        $0.namingSavedPart(of: macro).namingVersion(of: filled)
+                    }
+                    reply.answer(named, metadata: context.guidance(shard)) {
+                        Receipt($0, key: scope.key)
+                    }
+                }
             } catch { reply.fail(RPCStatus(error as? WireError ?? .cancelled)) }
         }
     }
@@ -256,7 +267,8 @@ struct CasesService: Sendable {
         _ reply: MessageReply<Receipt>
     ) {
         @Sendable func answer(_ result: Result<CaseReceipt, WireError>) {
-            reply.answer(result, metadata: context.guidance(shard)) {
+            let named = result.mapError { $0.namingVersion(of: command) }
+            reply.answer(named, metadata: context.guidance(shard)) {
                 Receipt($0, key: scope.key)
             }
         }

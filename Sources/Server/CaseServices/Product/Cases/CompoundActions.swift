@@ -26,7 +26,10 @@ extension ServiceContext {
             default: break
             }
             return (try request.caseAction(directory: directory), changes)
-        } catch { throw WireError(error) }
+        } catch {
+            guard case .macro(let macro)? = given.action else { throw WireError(error) }
+            throw WireError(error).namingSavedPart(of: macro)
+        }
     }
 
     /// Adds the text and the steps of the saved reply that a macro names.
@@ -56,7 +59,8 @@ extension ServiceContext {
     /// unread, and its shard refuses the command.
     func fillingPlaceholders(of command: CaseCommand) async throws -> CaseCommand {
         let actor = command.actor
-        guard let id = command.target, let record = try await caseRecord(id),
+        guard command.hasPlaceholders, let id = command.target,
+            let record = try await caseRecord(id),
             CaseMachine.maySee(actor, record)
         else { return command }
         var reply = SavedReply()
@@ -207,6 +211,23 @@ extension WireError {
         default: return self
         }
         return naming((changes.isMacro ? "macro." : "update.") + part)
+    }
+
+    /// Names `macro.name` for a part that came from the saved reply and is not in the request.
+    func namingSavedPart(of given: MacroAction) -> WireError {
+        let isAbsent = [
+            "macro.text": given.text.isEmpty, "macro.add_tags": given.addTags.isEmpty,
+            "macro.remove_tags": given.removeTags.isEmpty, "macro.queue": given.queue.isEmpty,
+            "macro.status": given.status == nil,
+        ]
+        let part = String(detail.field.prefix { $0 != "[" })
+        return !given.name.isEmpty && isAbsent[part] == true ? naming("macro.name") : self
+    }
+
+    /// The shard has one refusal for both versions of a request.
+    func namingVersion(of command: CaseCommand) -> WireError {
+        detail.field == "expected_version" && command.expectedVersion == nil
+            && command.seenVersion != nil ? naming("seen_version") : self
     }
 
     private func naming(_ field: String) -> WireError {
