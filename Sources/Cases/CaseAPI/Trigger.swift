@@ -7,7 +7,7 @@ extension Trigger {
 
     /// True if the trigger has at least one action.
     public var hasAction: Bool {
-        !queue.isEmpty || priority != nil || !tags.isEmpty || !fields.isEmpty
+        !queue.isEmpty || priority != nil || !addTags.isEmpty || !fields.isEmpty
             || !acknowledgement.isEmpty || noAcknowledgement || noAIAgent || trash
     }
 }

@@ -90,7 +90,7 @@ struct TriggerLoad: AsyncParsableCommand {
     /// Each has phrases that begin with the text's common words, so that the search must follow them.
     private func trigger(_ number: Int, isOn: Bool) -> Trigger {
         .with {
-            ($0.name, $0.disabled, $0.tags) = ("bench \(number)", !isOn, ["t\(number)"])
+            ($0.name, $0.disabled, $0.addTags) = ("bench \(number)", !isOn, ["t\(number)"])
             $0.words = (0..<Self.phraseCount).map { "\(SuggestLoad.word($0 + 1)) key\(number)" }
             $0.from = ["shop\(number).example", "customer.example"]
             $0.channels = [.email]

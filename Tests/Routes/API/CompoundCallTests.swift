@@ -86,7 +86,7 @@ import Testing
                 (["macro": ["name": "Move", "add_tags": ["y"]]], "wrong-status", "macro.name"),
                 (["macro": ["name": "Move", "status": "resolved"]], "invalid", "macro.name"),
                 (["macro": ["queue": "billing"]], "wrong-status", "macro.queue"),
-                (["macro": ["name": "Gone"]], "not-found", "macro.name"),
+                (["macro": ["name": "Gone"]], "invalid", "macro.name"),
                 (["macro": ["status": "closed"]], "invalid", "macro.status"),
                 (["macro": [:]], "invalid", "macro"),
             ]

@@ -82,7 +82,7 @@ import Testing
         Kind(
             calls: ("Triggers/*", "Triggers/List"),
             keys: ("trigger", "triggers"),
-            fields: ["words": ["lamp"], "tags": ["light"]]
+            fields: ["words": ["lamp"], "add_tags": ["light"]]
         ),
         Kind(
             calls: ("Webhooks/*", "Webhooks/List"),
@@ -177,6 +177,33 @@ import Testing
             (items, token) = (items + page[key].items, page["next_page_token"])
         } while token != .null
         return items
+    }
+
+    @Test func aNameInAFieldThatNothingHasIsABadRequest() async throws {
+        let faults: [(call: String, body: JSON, field: String, noun: String)] = [
+            ("Directory/PutQueue", ["queue": ["name": "q", "team": "zz"]], "queue.team", "team"),
+            (
+                "Directory/PutUser", ["user": ["name": "u", "role": "agent", "teams": ["zz"]]],
+                "user.teams", "team"
+            ),
+            (
+                "Directory/PutWidget", ["widget": ["name": "w", "queue": "zz"]], "widget.queue",
+                "queue"
+            ),
+            (
+                "Triggers/Put",
+                ["trigger": ["name": "t", "words": ["a"], "acknowledgement": "zz"]],
+                "trigger.acknowledgement", "saved reply"
+            ),
+        ]
+        try await withNode { node in
+            for (call, body, field, noun) in faults {
+                let response = try await node.send(call, body.bytes, as: node.admin)
+                let error = try response.json
+                check("\(response.status) \(error["field"].text)", is: "400 \(field)")
+                check(error["message"].text, has: "there is no \(noun) of this name")
+            }
+        }
     }
 
     @Test func aRemovalBetweenTwoPagesSkipsNothingAndANameFindsOneItem() async throws {

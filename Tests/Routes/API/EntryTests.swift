@@ -133,7 +133,7 @@ import Testing
 
     @Test func theWebFormIsAChannelOfItsOwn() async throws {
         try await withCentre { centre, node in
-            try await node.ctl("trigger add forms --channel web-form --tag form")
+            try await node.ctl("trigger add forms --channel web-form --add-tag form")
             let fields: JSON = ["email": "ann@kund.example", "form": true]
             let form = try await node.beginChat("It is dark.", fields).id
             let call = try await centre.create()

@@ -9,7 +9,7 @@ import Testing
         try await withOffice { office, node in
             let (crm, outbox) = try await (CRM(node), office.openOutbox())
             try await node.ctl("queue set support --send-acknowledgement")
-            try await node.ctl("trigger add Outage --word signal --tag outage")
+            try await node.ctl("trigger add Outage --word signal --add-tag outage")
             try await node.ctl("requester add ann --email ann@kund.example")
             let id = try await crm.create([
                 "requester": ["identity": "ann"], "title": "Help",

@@ -26,10 +26,10 @@ import Testing
         try await withNight { centre, node in
             try await node.ctl("field add plan --choice Pro")
             try await centre.ctl(
-                "trigger add Fraud --word stolen --queue night --priority urgent --tag fraud --field plan=pro"
+                "trigger add Fraud --word stolen --queue night --priority urgent --add-tag fraud --field plan=pro"
             )
             try await centre.ctl("trigger add Bets --word casino --trash")
-            try await centre.ctl("trigger add Chats --channel chat --priority low --tag chat")
+            try await centre.ctl("trigger add Chats --channel chat --priority low --add-tag chat")
             func values(_ id: String) async throws -> JSON {
                 try await centre.show(id).pick("status", "queue", "priority", "tags", "fields")
             }
@@ -69,12 +69,12 @@ import Testing
                 "article add lamp --title 'The lamp' --text 'Tighten the bulb.' --public --ai-approved"
             )
             try await centre.ctl(
-                "trigger add Calls --channel phone --queue night --priority low --tag call"
+                "trigger add Calls --channel phone --queue night --priority low --add-tag call"
             )
             try await centre.ctl(
                 "trigger add Fraud --word stolen --queue night --priority high --field plan=pro --no-ai-agent"
             )
-            try await centre.ctl("trigger add Cards --word card --priority low --tag card")
+            try await centre.ctl("trigger add Cards --word card --priority low --add-tag card")
             try await node.ctl(
                 "trigger add Idle --word idle",
                 as: centre.sam,
@@ -253,7 +253,7 @@ import Testing
             check(predicted.values.allSatisfy { (1..<count).contains($0.count) }, "\(predicted)")
             for (name, options) in Self.conditions {
                 try await centre.ctl(
-                    "trigger add \(name) \(options) --tag \(name) --queue \(name == "from" ? "night" : "default")"
+                    "trigger add \(name) \(options) --add-tag \(name) --queue \(name == "from" ? "night" : "default")"
                 )
             }
             let after = try await traffic(count, centre)

@@ -31,7 +31,7 @@ import Testing
             ),
             "triggers": Sample(
                 kind: "trigger",
-                new: ["words": "stolen", "tags": "theft"],
+                new: ["words": "stolen", "add-tags": "theft"],
                 change: ("words", "lost")
             ),
             "webhooks": Sample(

@@ -61,7 +61,7 @@ import Testing
             )
             sam.see(["Invoice charged twice"], in: "#matches a")
             try await sam.submit([
-                "name": "Fraud", "priority": "urgent", "tags": "fraud, money", "header": "X:",
+                "name": "Fraud", "priority": "urgent", "add-tags": "fraud, money", "header": "X:",
             ])
             sam.see(1, of: "#field-header-error")
             try await sam.submit(["header": ""])

@@ -1192,8 +1192,8 @@ extension Trigger {
         try LimitCheck.items(self.companies.count, "companies", max: 100)
         try LimitCheck.sizes(self.companies, "companies", max: 256) { $0.utf8.count }
         try LimitCheck.size(self.queue.utf8.count, "queue", max: 320)
-        try LimitCheck.items(self.tags.count, "tags", max: 10)
-        try LimitCheck.sizes(self.tags, "tags", max: 256) { $0.utf8.count }
+        try LimitCheck.items(self.addTags.count, "add_tags", max: 10)
+        try LimitCheck.sizes(self.addTags, "add_tags", max: 256) { $0.utf8.count }
         try LimitCheck.items(self.fields.count, "fields", max: 10)
         try LimitCheck.pairs(self.fields, "fields") { $0.name }
         try LimitCheck.size(self.acknowledgement.utf8.count, "acknowledgement", max: 320)

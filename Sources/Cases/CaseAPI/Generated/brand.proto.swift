@@ -33,7 +33,7 @@ public struct Brand: Hashable, Sendable, CallMessage {
 public struct SetLogoRequest: Hashable, Sendable, CallMessage {
     /// Makes retries safe: the same request with the same key takes effect once.
     public var idempotencyKey: String = ""
-    /// A PNG, JPEG, GIF or WebP file of at most 256 KiB. Empty removes the logo.
+    /// A PNG, JPEG, GIF or WebP file of at most 256 KiB. Empty removes the logo, if there is one.
     public var content: [UInt8] = []
 
     public init() {}

@@ -20,7 +20,7 @@ public struct Trigger: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var outsideHours: Bool
         internal var queue: String
         internal var priority: Priority?
-        internal var tags: [String]
+        internal var addTags: [String]
         internal var fields: [NamedValue]
         internal var acknowledgement: String
         internal var noAcknowledgement: Bool
@@ -41,7 +41,7 @@ public struct Trigger: Hashable, Sendable, ProtoMessage, CustomReflectable {
             outsideHours: Bool = false,
             queue: String = "",
             priority: Priority? = nil,
-            tags: [String] = [],
+            addTags: [String] = [],
             fields: [NamedValue] = [],
             acknowledgement: String = "",
             noAcknowledgement: Bool = false,
@@ -61,7 +61,7 @@ public struct Trigger: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.outsideHours = outsideHours
             self.queue = queue
             self.priority = priority
-            self.tags = tags
+            self.addTags = addTags
             self.fields = fields
             self.acknowledgement = acknowledgement
             self.noAcknowledgement = noAcknowledgement
@@ -75,7 +75,7 @@ public struct Trigger: Hashable, Sendable, ProtoMessage, CustomReflectable {
             writer.plain(35, self.noAcknowledgement)
             writer.plain(34, self.acknowledgement)
             writer.repeated(33, self.fields)
-            writer.repeated(32, self.tags)
+            writer.repeated(32, self.addTags)
             writer.optional(31, self.priority)
             writer.plain(30, self.queue)
             writer.plain(17, self.outsideHours)
@@ -105,7 +105,7 @@ public struct Trigger: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.outsideHours = try reader.plain(17)
             self.queue = try reader.plain(30)
             self.priority = try reader.optional(31)
-            self.tags = try reader.repeated(32)
+            self.addTags = try reader.repeated(32)
             self.fields = try reader.repeated(33)
             self.acknowledgement = try reader.plain(34)
             self.noAcknowledgement = try reader.plain(35)
@@ -127,7 +127,7 @@ public struct Trigger: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.outsideHours == right.outsideHours else { return false }
             guard left.queue.hasSameBytes(as: right.queue) else { return false }
             guard left.priority == right.priority else { return false }
-            guard left.tags.hasSameBytes(as: right.tags) else { return false }
+            guard left.addTags.hasSameBytes(as: right.addTags) else { return false }
             guard left.fields == right.fields else { return false }
             guard left.acknowledgement.hasSameBytes(as: right.acknowledgement) else { return false }
             guard left.noAcknowledgement == right.noAcknowledgement else { return false }
@@ -210,9 +210,9 @@ public struct Trigger: Hashable, Sendable, ProtoMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.priority }
     }
     /// Action: adds these tags. At most 10.
-    public var tags: [String] {
-        get { box.value.tags }
-        _modify { Box.makeUnique(&box); yield &box.value.tags }
+    public var addTags: [String] {
+        get { box.value.addTags }
+        _modify { Box.makeUnique(&box); yield &box.value.addTags }
     }
     /// Action: sets these custom fields, which must be defined. At most 10.
     public var fields: [NamedValue] {
@@ -254,14 +254,14 @@ public struct Trigger: Hashable, Sendable, ProtoMessage, CustomReflectable {
         outsideHours: Bool = false,
         queue: String = "",
         priority: Priority? = nil,
-        tags: [String] = [],
+        addTags: [String] = [],
         fields: [NamedValue] = [],
         acknowledgement: String = "",
         noAcknowledgement: Bool = false,
         noAIAgent: Bool = false,
         trash: Bool = false
     ) {
-        box = Box(Fields(name: name, position: position, disabled: disabled, from: from, to: to, channels: channels, words: words, header: header, headerValue: headerValue, companies: companies, outsideHours: outsideHours, queue: queue, priority: priority, tags: tags, fields: fields, acknowledgement: acknowledgement, noAcknowledgement: noAcknowledgement, noAIAgent: noAIAgent, trash: trash))
+        box = Box(Fields(name: name, position: position, disabled: disabled, from: from, to: to, channels: channels, words: words, header: header, headerValue: headerValue, companies: companies, outsideHours: outsideHours, queue: queue, priority: priority, addTags: addTags, fields: fields, acknowledgement: acknowledgement, noAcknowledgement: noAcknowledgement, noAIAgent: noAIAgent, trash: trash))
     }
 
     public func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -270,7 +270,7 @@ public struct Trigger: Hashable, Sendable, ProtoMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "position", 3: "disabled", 10: "from", 11: "to", 12: "channels", 13: "words", 14: "header", 15: "header_value", 16: "companies", 17: "outside_hours", 30: "queue", 31: "priority", 32: "tags", 33: "fields", 34: "acknowledgement", 35: "no_acknowledgement", 36: "no_ai_agent", 37: "trash"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "position", 3: "disabled", 10: "from", 11: "to", 12: "channels", 13: "words", 14: "header", 15: "header_value", 16: "companies", 17: "outside_hours", 30: "queue", 31: "priority", 32: "add_tags", 33: "fields", 34: "acknowledgement", 35: "no_acknowledgement", 36: "no_ai_agent", 37: "trash"] }
 }
 
 /// A page of triggers.

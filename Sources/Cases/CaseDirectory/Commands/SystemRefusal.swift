@@ -32,6 +32,14 @@ extension SystemRefusal: CustomStringConvertible {
     }
 }
 
+extension SystemRefusal {
+    /// Refuses a field that refers to an item that does not exist. `notFound` is only for the item
+    /// that the command is about.
+    package static func unknown(_ noun: String, field: String) -> Self {
+        .invalid(field: field, reason: "there is no \(noun) of this name")
+    }
+}
+
 extension SystemResult {
     /// The result as it is stored under its key. Only `notFound` repeats the caller's input; the
     /// other refusals name entries of the directory.

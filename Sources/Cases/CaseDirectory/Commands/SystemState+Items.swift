@@ -91,6 +91,7 @@ extension SystemState {
         switch subject {
         case .trigger: return try removeTrigger(named: name)
         case .article: return try removeArticle(named: name)
+        case .logo where logo == nil: return name
         case .user, .view: throw Self.wrongKind
         default:
             guard let type = subject.itemType else { throw Self.wrongKind }

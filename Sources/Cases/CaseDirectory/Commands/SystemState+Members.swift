@@ -355,7 +355,7 @@ extension SystemState {
         var changed = settings
         for pair in pairs { try changed.set(pair.name, to: pair.value) }
         guard queue(changed.defaultQueue) != nil else {
-            throw .notFound(field: "default-queue", id: changed.defaultQueue.rawValue)
+            throw .unknown("queue", field: "default-queue")
         }
         // The shards know their copy of the rules by this version.
         if changed.rules != settings.rules { meta.directoryVersion += 1 }

@@ -38,7 +38,7 @@ extension SystemState {
             throw .invalid(field: "token.kind", reason: "a session begins by signing in")
         }
         guard let entry = user(token.user) else {
-            throw .notFound(field: "user", id: token.user.rawValue)
+            throw .unknown("user", field: "user")
         }
         if let known = self.token(token.id), known.isRepeat(of: token), known.role == entry.role {
             return token.id

@@ -115,7 +115,7 @@ extension SystemState {
             throw .invalid(field: "mailbox.email", reason: "is not an email address")
         }
         guard var queue = queue(id) else {
-            throw .notFound(field: "mailbox.queue", id: id.rawValue)
+            throw .unknown("queue", field: "mailbox.queue")
         }
         try mailbox.validate(in: self)
         try checkIsNotStaffEmail(uri, field: "mailbox.email")

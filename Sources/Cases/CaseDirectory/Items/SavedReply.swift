@@ -48,7 +48,7 @@ extension SavedReply: RenamableItem {
             throw .invalid(field: "saved_reply.remove_tags", reason: "has a tag that is also added")
         }
         guard queue.isEmpty || state.queue(QueueID(queue)) != nil else {
-            throw .notFound(field: "saved_reply.queue", id: queue)
+            throw .unknown("queue", field: "saved_reply.queue")
         }
         guard text.isEmpty || !text.isBlank else {
             throw .invalid(field: "saved_reply.text", reason: "has only spaces")

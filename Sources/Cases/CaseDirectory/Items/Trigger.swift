@@ -58,10 +58,10 @@ extension Trigger: RenamableItem {
             throw .invalid(field: "trigger.actions", reason: "needs at least one")
         }
         guard queue.isEmpty || state.queue(QueueID(queue)) != nil else {
-            throw .notFound(field: "trigger.queue", id: queue)
+            throw .unknown("queue", field: "trigger.queue")
         }
-        for tag in tags { try Self.checkText(tag, field: "trigger.tags") }
-        tags = tags.sortedOnce
+        for tag in addTags { try Self.checkText(tag, field: "trigger.add_tags") }
+        addTags = addTags.sortedOnce
         let names = try state.references(
             fields.map(\.name),
             to: CustomField.self,
@@ -77,7 +77,7 @@ extension Trigger: RenamableItem {
             throw .invalid(field: field, reason: "can't be both sent and withheld")
         }
         guard let reply = state.item(SavedReply.self, named: acknowledgement) else {
-            throw .notFound(field: field, id: acknowledgement)
+            throw .unknown("saved reply", field: field)
         }
         guard !reply.text.isEmpty else {
             throw .invalid(field: field, reason: "takes a saved reply that has a text")

@@ -42,13 +42,13 @@ enum Validation {
 
 extension SystemState {
     /// Checks that each name is that of an item. Returns the names, sorted and unique.
-    func references(
+    func references<Item: DirectoryItem>(
         _ names: [String],
-        to type: (some DirectoryItem).Type,
+        to type: Item.Type,
         field: String
     ) throws(SystemRefusal) -> [String] {
         for name in names where item(type, named: name) == nil {
-            throw .notFound(field: field, id: name)
+            throw .unknown(Item.directoryKind.subject.label, field: field)
         }
         return names.sortedOnce
     }

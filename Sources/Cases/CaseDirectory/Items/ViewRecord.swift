@@ -27,13 +27,13 @@ extension ViewRecord: DirectoryItem {
             throw .invalid(field: "view.order", reason: "can't be that of a queue")
         }
         guard view.queue.isEmpty || state.queue(QueueID(view.queue)) != nil else {
-            throw .notFound(field: "view.queue", id: view.queue)
+            throw .unknown("queue", field: "view.queue")
         }
         let assignee = UserID(view.assignee)
         guard
             ["", "me"].contains(view.assignee) || state.hasKnown(assignee) || assignee == .assistant
         else {
-            throw .notFound(field: "view.assignee", id: view.assignee)
+            throw .unknown("user", field: "view.assignee")
         }
         let statuses = view.list.statuses
         view.statuses = CaseStatus.allCases.filter(statuses.contains)

@@ -153,7 +153,7 @@ extension SystemState {
 
     package func webhook(_ name: String) -> WebhookRecord? { webhookTable[TextKey(name)] }
 
-    /// The actor whose rights decide what a webhook gets. Nil if its account can no longer read cases.
+    /// The actor whose rights decide what a webhook gets. Nil if its user can no longer read cases.
     package func reader(of webhook: WebhookRecord) -> Actor? {
         guard !webhook.user.isEmpty else {
             return Actor(id: UserID(""), role: .supervisor)
@@ -168,7 +168,7 @@ extension SystemState {
         guard !webhook.isPaused else { return nil }
         guard reader(of: webhook) != nil else {
             return
-                "its account \(webhook.user) is removed or may read no cases: choose another"
+                "its user \(webhook.user) is removed or may read no cases: choose another"
         }
         return webhook.progress.failing.first { $0.attempt >= WebhookProgress.attemptsOfProblem }?
             .error

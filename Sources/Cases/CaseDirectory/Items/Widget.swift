@@ -26,7 +26,7 @@ extension WidgetRecord: DirectoryItem {
         }
         if definition.queue.isEmpty { definition.queue = state.settings.defaultQueue.rawValue }
         guard state.queue(queue) != nil else {
-            throw .notFound(field: "widget.queue", id: queue.rawValue)
+            throw .unknown("queue", field: "widget.queue")
         }
         definition.sites = try definition.sites.map(Self.origin).sortedOnce
         guard definition.privacyLink.isEmpty || Self.isWebAddress(definition.privacyLink) else {

@@ -13,7 +13,7 @@ extension WorkQueue: DirectoryItem {
         try IDText.check(name, field: "queue.name")
         try IDText.checkTitle(title, field: "queue.display_name")
         guard state.team(team) != nil else {
-            throw .notFound(field: "queue.team", id: team.rawValue)
+            throw .unknown("team", field: "queue.team")
         }
         recipients = try Validation.contacts(
             recipients,
@@ -33,7 +33,7 @@ extension WorkQueue: DirectoryItem {
         try check(unassignAfter, field: "queue.unassign_after")
         for id in supervisors where state.user(id)?.role != .supervisor {
             guard state.user(id) != nil else {
-                throw .notFound(field: "queue.supervisors", id: id.rawValue)
+                throw .unknown("user", field: "queue.supervisors")
             }
             throw .invalid(field: "queue.supervisors", reason: "takes supervisors")
         }

@@ -57,7 +57,8 @@ extension NewCase {
         let earned = triggers.compactMap { priority(from: $0, state) }
         if !chosen.contains(.priority), let first = earned.first { priority = first }
         for trigger in triggers {
-            for tag in trigger.tags where tags.count < CaseLimits.tagsMax && !tags.contains(tag) {
+            for tag in trigger.addTags where tags.count < CaseLimits.tagsMax && !tags.contains(tag)
+            {
                 tags.append(tag)
             }
             for field in trigger.fields where fields.count < CaseLimits.fieldsMax {

@@ -957,7 +957,7 @@ field Trigger 16 companies string list
 field Trigger 17 outside_hours bool
 field Trigger 30 queue string nullable
 field Trigger 31 priority Priority optional nullable
-field Trigger 32 tags string list
+field Trigger 32 add_tags string list
 field Trigger 33 fields map
 field Trigger 34 acknowledgement string nullable
 field Trigger 35 no_acknowledgement bool

@@ -120,7 +120,8 @@ extension CaseClient {
             try await client.command(DirectoryMethods.putUser, .with { $0.user = user; $0.renameFrom = renameFrom; ($0.createOnly, $0.directoryVersion) = condition.fields }, options).directoryVersion
         }
 
-        /// Removes a user. Their tokens stop working, and their cases go back to the queues.
+        /// Removes a user. Their tokens stop working, and their cases go back to the queues. The name
+        /// stays in the history of their cases, so it is never given to another user.
         /// - Parameters:
         ///   - name: The item's name: a mailbox's is its address, an article's its slug, and a token's its ID.
         ///   - options: The idempotency key, deadline and token of this call.
@@ -438,7 +439,7 @@ extension CaseClient {
         /// Replaces or removes the company's logo. Requires an admin. A file of another type is refused as
         /// `invalid`, field `content`.
         /// - Parameters:
-        ///   - content: A PNG, JPEG, GIF or WebP file of at most 256 KiB. Empty removes the logo.
+        ///   - content: A PNG, JPEG, GIF or WebP file of at most 256 KiB. Empty removes the logo, if there is one.
         ///   - options: The idempotency key, deadline and token of this call.
         public func setLogo(
             _ content: [UInt8],

@@ -111,7 +111,7 @@ extension Language {
         case "scheduled_reply":
             self("The scheduled reply has changed in the meantime. Check the conversation.")
         case "sure": self("Tick the box to confirm.")
-        default: nil
+        default: error.namesUnknownItem ? words(for: .notFound) : nil
         }
     }
 
@@ -135,4 +135,9 @@ extension Language {
         default: nil
         }
     }
+}
+
+extension CaseClientError {
+    /// Whether an invalid field names a queue, a team or another item that does not exist.
+    var namesUnknownItem: Bool { message.hasSuffix(" of this name") }
 }

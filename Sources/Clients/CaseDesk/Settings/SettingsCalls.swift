@@ -121,7 +121,7 @@ struct SettingsCalls: SettingsContent {
         switch error.kind {
         case .exists, .inUse:
             t("It can't be restored, because its name or an address is in use again.")
-        case .notFound where error.field != "name":
+        case .invalid where error.namesUnknownItem:
             t("It can't be restored before the teams, queues and people that it refers to.")
         default: t.refusal(error)
         }

@@ -13,7 +13,7 @@ struct TriggerCommand: AsyncParsableCommand {
 
             EXAMPLES
               casectl trigger test --word stolen --word "charged twice"
-              casectl trigger add Fraud --word stolen --priority urgent --tag fraud
+              casectl trigger add Fraud --word stolen --priority urgent --add-tag fraud
               casectl trigger move Fraud 1
               casectl trigger set Fraud --disabled
             """,

@@ -54,7 +54,7 @@ struct TriggerActions: ParsableArguments {
     var priority: [Priority]?
 
     @Option(help: "Add this tag. Repeatable.")
-    var tag: [String] = []
+    var addTag: [String] = []
 
     @Option(help: "Set a custom field, as NAME=VALUE. Repeatable.")
     var field: [String] = []
@@ -74,7 +74,7 @@ struct TriggerActions: ParsableArguments {
     func apply(to trigger: inout Trigger) {
         if let queue { trigger.queue = queue }
         if let priority { trigger.priority = priority.first }
-        if !tag.isEmpty { trigger.tags = tag.given }
+        if !addTag.isEmpty { trigger.addTags = addTag.given }
         if !field.isEmpty {
             trigger.fields = field.given.map { pair in
                 let name = pair.prefix { $0 != "=" }

@@ -147,7 +147,7 @@ import Testing
             .invalid(field: "user.case_limit", reason: "takes 0 to 1000"),
             { $0.caseLimit = 1_001 }
         ),
-        (.notFound(field: "user.teams", id: "x"), { $0.teams = [TeamID("x")] }),
+        (.unknown("team", field: "user.teams"), { $0.teams = [TeamID("x")] }),
         (
             .invalid(
                 field: "user.skills",
@@ -175,7 +175,7 @@ import Testing
         let cases: [(WorkQueue, SystemRefusal)] = [
             (
                 WorkQueue(id: QueueID("r"), team: TeamID("x")),
-                .notFound(field: "queue.team", id: "x")
+                .unknown("team", field: "queue.team")
             ),
             (
                 WorkQueue(id: QueueID("r"), team: team, recipients: ["A@B"]),

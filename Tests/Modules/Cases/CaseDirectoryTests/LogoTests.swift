@@ -36,5 +36,7 @@ import Testing
         #expect(refusal != nil)
         cluster.must(.removeLogo)
         #expect(try cluster.reloaded().brand.logo.isEmpty)
+        // The call sets the logo to nothing, which it may do twice.
+        cluster.must(.removeLogo)
     }
 }

@@ -34,7 +34,7 @@ import Testing
         }
         #expect(
             cluster.apply(macro("", .queue("none"))).refusal
-                == .notFound(field: "saved_reply.queue", id: "none")
+                == .unknown("queue", field: "saved_reply.queue")
         )
     }
 

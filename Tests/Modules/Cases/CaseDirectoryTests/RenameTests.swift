@@ -11,7 +11,7 @@ import Testing
     private var cluster = TestCluster.founded()
 
     private func trigger(_ name: String, sends reply: String = "") -> Trigger {
-        Trigger(name: name, words: ["lamp"], tags: ["t"], acknowledgement: reply)
+        Trigger(name: name, words: ["lamp"], addTags: ["t"], acknowledgement: reply)
     }
 
     private func changes() throws -> [AuditEventRecord] {
@@ -44,7 +44,7 @@ import Testing
             (.put(replies[1], renaming: "X"), .notFound(field: "rename_from", id: "X")),
             (
                 .put(SavedReply(name: "C", text: "Hi", queue: "none"), renaming: "A"),
-                .notFound(field: "saved_reply.queue", id: "none")
+                .unknown("queue", field: "saved_reply.queue")
             ),
             (
                 .put(SavedReply(name: "C", addTags: ["t"]), renaming: "A"),

@@ -109,7 +109,7 @@ import Testing
         let name = cluster.apply(.setSettings([NamedValue("nihgt", "02:00")])).refusal
         #expect(name == .notFound(field: "setting", id: "nihgt"))
         let queue = cluster.apply(.setSettings([NamedValue("default-queue", "x")])).refusal
-        #expect(queue == .notFound(field: "default-queue", id: "x"))
+        #expect(queue == .unknown("queue", field: "default-queue"))
     }
 
     @Test func newDefaultQueueGetsUnmatchedContacts() {
@@ -122,7 +122,7 @@ import Testing
         let facts = cluster.state.queueRef(forRecipients: [], channel: .email)
         #expect(facts?.id.rawValue == "inbox")
         let back = cluster.apply(.setSettings([NamedValue("default-queue", "")])).refusal
-        #expect(back == .notFound(field: "default-queue", id: "default"))
+        #expect(back == .unknown("queue", field: "default-queue"))
     }
 
     @Test func schedulesRoundTripThroughText() {

@@ -141,7 +141,7 @@ import Testing
         var stranger = token("t3")
         stranger.user = UserID("nobody")
         let unknown = cluster.apply(.issueToken(stranger)).refusal
-        #expect(unknown == .notFound(field: "user", id: "nobody"))
+        #expect(unknown == .unknown("user", field: "user"))
         let past = cluster.apply(.issueToken(token("t4", expiresAt: cluster.now))).refusal
         #expect(past == .invalid(field: "token.expires_at", reason: "has passed"))
         let gone = cluster.apply(.revokeToken("t9")).refusal

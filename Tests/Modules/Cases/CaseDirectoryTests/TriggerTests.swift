@@ -21,7 +21,7 @@ import Testing
     }
 
     private func trigger(_ name: String = "a", _ change: (inout Trigger) -> Void) -> Trigger {
-        var trigger = Trigger(name: name, words: ["lamp"], tags: ["lamp"])
+        var trigger = Trigger(name: name, words: ["lamp"], addTags: ["lamp"])
         change(&trigger)
         return trigger
     }
@@ -56,7 +56,7 @@ import Testing
     @Test mutating func anInvalidTriggerIsRefusedForItsField() {
         let changes: [(String, (inout Trigger) -> Void)] = [
             ("name", { $0.name = " " }), ("conditions", { $0.words = [] }),
-            ("actions", { $0.tags = [] }), ("from", { $0.from = ["*@shop.example"] }),
+            ("actions", { $0.addTags = [] }), ("from", { $0.from = ["*@shop.example"] }),
             ("from", { $0.from = ["ann"] }), ("to", { $0.to = ["a b.example"] }),
             ("header", { $0.header = "X-Spam: YES" }), ("header", { $0.headerValue = "YES" }),
             ("companies", { $0.companies = [""] }), ("queue", { $0.queue = "none" }),
@@ -153,7 +153,7 @@ import Testing
             trigger("a") { ($0.priority, $0.acknowledgement) = (.high, "Thanks") },
             trigger("b") { ($0.queue, $0.fields) = ("billing", [NamedValue("plan", "Pro")]) },
             trigger("c") {
-                ($0.queue, $0.priority, $0.tags) = ("default", .low, ["c"])
+                ($0.queue, $0.priority, $0.addTags) = ("default", .low, ["c"])
                 ($0.fields, $0.noAcknowledgement) = ([NamedValue("plan", "Basic")], true)
                 $0.trash = true
             },

@@ -36,12 +36,7 @@ extension ServiceContext {
     private func completed(_ given: MacroAction) throws(WireError) -> MacroAction {
         guard !given.name.isEmpty else { return given }
         guard let saved = system.machine.state.item(SavedReply.self, named: given.name) else {
-            throw WireError(
-                code: WireError.Code.notFound,
-                kind: .notFound,
-                field: "macro.name",
-                message: "macro.name: there is no saved reply of this name"
-            )
+            throw WireError(SystemRefusal.unknown("saved reply", field: "macro.name"))
         }
         let steps = saved.steps
         var macro = given

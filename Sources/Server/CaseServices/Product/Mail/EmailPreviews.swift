@@ -144,7 +144,7 @@ struct EmailPreviews: Sendable {
         guard let queue = state.queue(isCompanys ? settings.defaultQueue : QueueID(request.queue))
         else {
             let id = String(request.queue.prefix(64))
-            throw WireError(SystemRefusal.notFound(field: "queue", id: id))
+            throw WireError(SystemRefusal.unknown("queue", field: "queue"))
         }
         let (t, now) = (settings.language(preferring: nil), context.clock.now())
         let (name, address) = ("Ann Berg", "ann@example.net")

@@ -41,10 +41,10 @@ struct TokenPages: SectionPages {
             ),
             form.field(
                 "account",
-                t("Account"),
+                t("User"),
                 .select([("", t("A new integration with the token's name"))] + accounts),
                 hint: t(
-                    "The token has this account's rights, and cases show its name. A new integration reaches all teams' cases; limit it under Integrations."
+                    "The token has this user's rights, and cases show its name. A new integration reaches all teams' cases; limit it under Integrations."
                 ),
                 attributes: #"translate="no""#
             ),
@@ -110,7 +110,7 @@ struct TokenPages: SectionPages {
         }
         return Table(
             label: section.title(t),
-            columns: [t("Name"), t("Account"), t("Created"), t("Expires")].map {
+            columns: [t("Name"), t("User"), t("Created"), t("Expires")].map {
                 Table.Column(title: $0)
             }
                 + [.init(title: t("Revoke"), isNumber: true, isTitleHidden: true)],
@@ -176,7 +176,7 @@ extension TokenPages {
         {
             form.reject(
                 "account",
-                t("An account with this name exists. Choose it here, or change the name.")
+                t("A user with this name exists. Choose it here, or change the name.")
             )
         }
         guard form.isValid else { return Response(html(form), status: .badRequest) }

@@ -110,12 +110,12 @@ extension TriggerPages {
                 write: { $0.priority = Priority(label: $1) }
             ),
             Property(
-                name: "tags",
+                name: "add-tags",
                 label: t("Add tags"),
                 control: TextControl(bytesMax: Self.listBytesMax),
                 hint: t("Separate them with commas."),
-                read: { String(items: $0.tags) },
-                write: { $0.tags = Self.items(of: $1) { $0 == "," } }
+                read: { String(items: $0.addTags) },
+                write: { $0.addTags = Self.items(of: $1) { $0 == "," } }
             ),
             acknowledgement,
             Property("no-ai-agent", t("Skip the AI agent"), \.noAIAgent),

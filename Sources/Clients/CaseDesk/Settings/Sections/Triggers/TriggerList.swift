@@ -75,7 +75,7 @@ struct TriggerList: Component {
             trigger.trash ? t.markup("move it to the Trash as spam") : nil,
             any([queue]).map { t.markup("put it in the queue \($0)") },
             trigger.priority.map { t.markup("set the priority to \(bold(t.word(for: $0)))") },
-            list(trigger.tags, ", ").map { t.markup("tag it \($0)") },
+            list(trigger.addTags, ", ").map { t.markup("tag it \($0)") },
         ] + fields + [
             any([trigger.acknowledgement]).map { t.markup("acknowledge it with \($0)") },
             trigger.noAcknowledgement ? t.markup("send no acknowledgement") : nil,

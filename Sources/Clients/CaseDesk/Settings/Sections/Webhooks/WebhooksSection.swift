@@ -126,11 +126,11 @@ struct WebhookPages: EntryPages {
             ),
             Property(
                 "user",
-                t("Account"),
+                t("User"),
                 Choice(options: [("", t("None: all cases, and everybody's changes"))] + accounts),
                 \.user,
                 hint: t(
-                    "Only the cases and customers that it may see are sent, and not its own changes. Choose the account of the receiver's API token, if it has one."
+                    "Only the cases and customers that it may see are sent, and not its own changes. Choose the user of the receiver's API token, if it has one."
                 )
             ),
         ]
