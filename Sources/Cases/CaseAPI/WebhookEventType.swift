@@ -3,14 +3,14 @@ public enum WebhookEventType: String, CaseIterable, Sendable {
     case created = "case.created"
     case customerReplied = "case.customer_replied"
     case thirdPartyReplied = "case.third_party_replied"
-    case agentReplied = "case.agent_replied"
-    case noteAdded = "case.note_added"
-    case rated = "case.rated"
-    case slaBreached = "case.sla_breached"
     /// The case was merged into another one, which goes on.
     case merged = "case.merged"
     case resolved = "case.resolved"
     case closed = "case.closed"
+    case agentReplied = "case.agent_replied"
+    case noteAdded = "case.note_added"
+    case rated = "case.rated"
+    case slaBreached = "case.sla_breached"
     case statusChanged = "case.status_changed"
     /// The case has another assignee or queue.
     case assigned = "case.assigned"

@@ -60,7 +60,7 @@ import Testing
             )
             check(
                 types(try await own.through("case.updated", id)),
-                is: ["created", "customer_replied", "note_added", "updated"]
+                is: ["created", "status_changed", "customer_replied", "note_added", "updated"]
             )
             let line = try await until("the chat room's line") { room.events.first }
             let number = reply["number"].text
@@ -69,7 +69,7 @@ import Testing
 
             try await erase(id)
             check(
-                types(try await own.through("case.erased", id)).dropFirst(4),
+                types(try await own.through("case.erased", id)).dropFirst(5),
                 is: ["removed", "erased"]
             )
             try await node.ctl("webhook set late --no-paused")
@@ -83,11 +83,11 @@ import Testing
                 hidden,
                 ["resolve": ["message": "Too long for the receiver."]]
             )
-            let short = try require(await everything.through("case.agent_replied", hidden).last)[
+            let short = try require(await everything.through("case.resolved", hidden).last)[
                 "data"
             ]
             check(short["truncated"], is: true)
-            check(short["types"].text, has: "case.resolved")
+            check(short["types"].text, has: "case.agent_replied")
             try await erase(hidden)
             let erased = try await own.data(of: "case.erased", hidden)
             check(

@@ -1,4 +1,5 @@
 import CaseClient
+import Primitives
 import TestSupport
 import TestTraits
 import Testing
@@ -105,7 +106,11 @@ import Testing
             check(crm.events.count, is: 4)
 
             // Ben has no case, so a reviewer does not see him.
-            let ben = try await update(centre, "ben@kund.example", ["name": "Ben"])
+            let ben = try await update(
+                centre,
+                "ben@kund.example",
+                ["name": "Ben", "external_id": "C-2"]
+            )
             try await centre.execute(id, ["add_tag": ["tag": "lamp"]])
             check(JSON.array(try await review.through("case.updated", id)).text, lacks: ben)
             try await review.through("customer.updated", ann)
@@ -114,7 +119,7 @@ import Testing
             let pair: JSON = ["customer": .string(ben), "other": .string(ann)]
             try await node.call("Customers/Merge", pair, as: centre.sam)
             let merged = try await crm.data(of: "customer.merged", ann)
-            check(merged["merged_from"].text, is: ben)
+            check(merged["merged_from"].pick("id", "external_id"), is: [.string(ben), "C-2"])
             check(merged["previous"], is: ["identities": ["mailto:ann@kund.example"]])
             // Without its only identity, the merged profile stands alone again.
             let count = crm.events.count
@@ -126,6 +131,7 @@ import Testing
             try await node.call("Customers/Erase", ["customer": .string(ann)], as: centre.sam)
             try await crm.through("customer.erased", ben)
             let erased = try await crm.data(of: "customer.erased", ann)
+            check(erased["customer"]["external_id"], is: "C-1")
             check([erased["profile"], erased["customer"]["name"]], is: [JSON.null, JSON.null])
             // The search index has passed the profiles' rows.
             let found = try await centre.create(["message": "The chandelier hums."])
@@ -161,6 +167,56 @@ import Testing
                 ]
             )
             check(Set(events.map { $0["data"]["actor"].text }), is: ["crm"])
+        }
+    }
+
+    @Test func anIntegrationGetsTheSideEffectsOfItsCallsWithoutItsOwnMessages() async throws {
+        try await withCentre(shards: 1) { centre, node in
+            let token = try await node.add("crm", .integration)
+            let own = try await WebhookReceiver(node, "own", "--user crm")
+            let id = try await centre.create()
+            let reply: JSON = ["reply": ["text": "From the app.", "from_customer": true]]
+            try await centre.execute(id, ["request_info": ["text": "Which lamp?"]])
+            try await centre.execute(id, reply, as: token)
+            let reopened = try await own.data(of: "case.status_changed", id)
+            check(reopened["previous"], is: ["status": "pending"])
+            check(reopened["entries"].text, lacks: "From the app.")
+            let macro: JSON = ["name": "VIP", "add_tags": ["vip"]]
+            try await node.call("Directory/PutSavedReply", ["saved_reply": macro], as: centre.sam)
+            try await centre.execute(id, ["macro": ["name": "VIP"]], as: token)
+            check(try await own.data(of: "case.updated", id)["previous"], is: ["tags": []])
+            try await centre.execute(id, ["close": ["notes": "Over."]])
+            try await own.through("case.closed", id)
+            let request = reply.merging(["case_id": .string(id)])
+            let followUp = try await node.call("Cases/Execute", request, as: token)["id"].text
+            let created = try await own.data(of: "case.created", followUp)
+            check(created["entries"].text, lacks: "From the app.")
+            try await until("the closed case has its link") {
+                own.events.contains { $0["data"]["case"]["links"][0]["id"].text == followUp }
+            }
+        }
+    }
+
+    @Test func anErasureNamesTheCopiesThatTheReceiverHas() async throws {
+        try await withCentre(shards: 1) { centre, node in
+            let crm = try await WebhookReceiver(node, "crm", "--paused")
+            try await node.call("Directory/PutTeam", ["team": ["name": "legal"]])
+            try await node.add("law", .integration) { $0.teams = ["legal"] }
+            let other = try await WebhookReceiver(node, "other", "--user law")
+            let id = try await centre.create(["external_id": "T-1"])
+            try await centre.execute(id, ["delete": [:]])
+            try await node.call("Customers/Erase", ["customer": "ann@kund.example"], as: centre.sam)
+            try await node.ctl("webhook set crm --no-paused")
+            let digest = SHA256Digest(hashing: Array("mailto:ann@kund.example".utf8))
+            let events = try await crm.through("customer.erased", "sha256:\(digest)")
+            check(events.map { $0["data"]["external_id"] }, is: ["T-1", "T-1", .null])
+            check(JSON.array(events).text, lacks: "ann@")
+            check(try await other.data(of: "case.erased", id)["external_id"], is: .null)
+            let listed = try await until("the deliveries are saved") { () -> JSON? in
+                let latest = try await node.call("Webhooks/Deliveries", ["name": "crm"])["latest"]
+                return latest.items.count == 3 ? latest : nil
+            }
+            check(listed.text, lacks: "sha256")
         }
     }
 

@@ -28,14 +28,13 @@ public struct Webhook: Hashable, Sendable, CallMessage {
     public var name: String = ""
     /// The receiver, with `https://` or `http://`; at most 2,048 bytes.
     public var url: String = ""
-    /// An integration or a member of staff. Only the cases and customers that this user may see are
-    /// sent, and none of the user's own changes. Null for everything.
+    /// An integration or a member of staff. Only the cases and customers that this user may see are sent. The
+    /// user's own changes are left out, unless they had a side effect. Null for everything.
     public var user: String = ""
     /// The wanted types of events: `case.created`, `case.customer_replied`, `case.third_party_replied`,
-    /// `case.agent_replied`, `case.note_added`, `case.rated`, `case.sla_breached`, `case.merged`,
-    /// `case.resolved`, `case.closed`, `case.status_changed`, `case.assigned`, `case.updated`,
-    /// `case.removed`, `case.erased`, `customer.merged`, `customer.updated`, `customer.erased`. Empty
-    /// for all.
+    /// `case.merged`, `case.resolved`, `case.closed`, `case.agent_replied`, `case.note_added`, `case.rated`,
+    /// `case.sla_breached`, `case.status_changed`, `case.assigned`, `case.updated`, `case.removed`,
+    /// `case.erased`, `customer.merged`, `customer.updated`, `customer.erased`. Empty for all.
     public var events: [String] = []
     /// The body to send. The default is `json`.
     public var format: WebhookFormat?
@@ -133,6 +132,7 @@ public struct WebhookChange: Hashable, Sendable, CallMessage, CustomReflectable 
     struct Fields: Hashable, Sendable {
         internal var caseIDText: String = ""
         internal var number: CaseNumber = 0
+        internal var externalID: String = ""
         internal var version: UInt64 = 0
         internal var types: [String] = []
         internal var action: String = ""
@@ -144,14 +144,15 @@ public struct WebhookChange: Hashable, Sendable, CallMessage, CustomReflectable 
         internal var profile: Customer?
         internal var previous: PreviousValues?
         internal var mergedInto: String = ""
-        internal var mergedFrom: String = ""
+        internal var mergedFrom: WebhookCustomer?
         internal var truncated: Bool = false
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
             writer.plain(330, self.number)
-            writer.plain(15, self.mergedFrom)
+            writer.plain(16, self.externalID)
+            writer.optional(15, self.mergedFrom)
             writer.plain(14, self.mergedInto)
             writer.optional(13, self.previous)
             writer.optional(12, self.profile)
@@ -181,7 +182,8 @@ public struct WebhookChange: Hashable, Sendable, CallMessage, CustomReflectable 
             self.profile = try reader.optional(12)
             self.previous = try reader.optional(13)
             self.mergedInto = try reader.plain(14)
-            self.mergedFrom = try reader.plain(15)
+            self.mergedFrom = try reader.optional(15)
+            self.externalID = try reader.plain(16)
             self.number = try reader.plain(330)
         }
     }
@@ -197,6 +199,11 @@ public struct WebhookChange: Hashable, Sendable, CallMessage, CustomReflectable 
     public var number: CaseNumber {
         get { box.value.number }
         _modify { Box.makeUnique(&box); yield &box.value.number }
+    }
+    /// The case's ID in another system, also if the case is removed or erased. Null in a customer's event.
+    public var externalID: String {
+        get { box.value.externalID }
+        _modify { Box.makeUnique(&box); yield &box.value.externalID }
     }
     /// The version of the case or profile after this change.
     public var version: UInt64 {
@@ -256,8 +263,9 @@ public struct WebhookChange: Hashable, Sendable, CallMessage, CustomReflectable 
         get { box.value.mergedInto }
         _modify { Box.makeUnique(&box); yield &box.value.mergedInto }
     }
-    /// With `customer.merged`, the ID of the customer who is now part of `customer`.
-    public var mergedFrom: String {
+    /// With `customer.merged`, the customer who is now part of `customer`. It has only the two IDs, and no
+    /// `external_id` if `customer` has taken that over.
+    public var mergedFrom: WebhookCustomer? {
         get { box.value.mergedFrom }
         _modify { Box.makeUnique(&box); yield &box.value.mergedFrom }
     }
@@ -279,7 +287,7 @@ public struct WebhookChange: Hashable, Sendable, CallMessage, CustomReflectable 
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 330: "number", 2: "version", 3: "types", 4: "action", 5: "actor", 6: "status", 8: "case", 9: "entries", 11: "customer", 12: "profile", 13: "previous", 14: "merged_into", 15: "merged_from", 10: "truncated"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 330: "number", 16: "external_id", 2: "version", 3: "types", 4: "action", 5: "actor", 6: "status", 8: "case", 9: "entries", 11: "customer", 12: "profile", 13: "previous", 14: "merged_into", 15: "merged_from", 10: "truncated"] }
 
     /// The case's ID. Null in a customer's event.
     public var caseID: CaseID? {
@@ -290,7 +298,8 @@ public struct WebhookChange: Hashable, Sendable, CallMessage, CustomReflectable 
 
 /// The customer whom an event is about.
 public struct WebhookCustomer: Hashable, Sendable, CallMessage {
-    /// The same as `Customer.id`: a profile's ID, or without a profile the customer's identity.
+    /// The same as `Customer.id`: a profile's ID, or without a profile the customer's identity. For an erased
+    /// customer without a profile, it is `sha256:` and the identity's SHA-256 in hexadecimal.
     public var id: String = ""
     /// The customer's ID in another system.
     public var externalID: String = ""

@@ -46,6 +46,11 @@ extension SystemState {
             throw .notFound(field: "name", id: id.rawValue)
         }
         if entry.role == .admin { try checkLoss(ofAdmin: id) }
+        // A restore repeats later removals, after it has paused the webhooks that they concern.
+        for webhook in webhooks
+        where webhook.user.hasSameBytes(as: id.rawValue) && !(webhook.isPaused && isOnHold) {
+            throw .inUse(field: "name", id: id.rawValue, by: "webhook \(webhook.name)")
+        }
         for token in tokens(of: id) { erase(.token(token)) }
         for view in views(of: id) { erase(view.record) }
         erase(.user(entry))

@@ -1100,6 +1100,7 @@ field WebhookEvent 4 text string required
 field WebhookEvent 5 data WebhookChange optional nullable
 field WebhookChange 1 case_id case nullable
 field WebhookChange 330 number uint64 nullable
+field WebhookChange 16 external_id string nullable
 field WebhookChange 2 version uint64
 field WebhookChange 3 types string list
 field WebhookChange 4 action string nullable
@@ -1111,7 +1112,7 @@ field WebhookChange 11 customer WebhookCustomer optional nullable
 field WebhookChange 12 profile Customer optional nullable
 field WebhookChange 13 previous PreviousValues optional nullable
 field WebhookChange 14 merged_into string nullable
-field WebhookChange 15 merged_from string nullable
+field WebhookChange 15 merged_from WebhookCustomer optional nullable
 field WebhookChange 10 truncated bool
 field WebhookCustomer 1 id string required
 field WebhookCustomer 2 external_id string nullable

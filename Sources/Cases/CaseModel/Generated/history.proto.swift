@@ -6,41 +6,235 @@ import Primitives
 /// One link in a case's audit chain, stored in the row of each change. It holds salted digests
 /// instead of customer names and message texts, so that the chain can still be verified after those
 /// are erased.
-package struct AuditEntry: Hashable, Sendable, ProtoMessage {
-    package var caseID: CaseID
+package struct AuditEntry: Hashable, Sendable, ProtoMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var caseID: CaseID
+        internal var version: UInt64
+        internal var at: Timestamp
+        internal var actor: UserID
+        internal var role: Role
+        internal var isByLink: Bool
+        internal var action: ActionName
+        internal var firstEntry: UInt64
+        internal var entryCount: UInt32
+        internal var publicEntryCount: UInt32
+        internal var before: CaseOutline?
+        internal var after: CaseOutline
+        internal var dueAt: Timestamp?
+        internal var publicDigest: SHA256Digest?
+        internal var staffDigest: SHA256Digest?
+        internal var previous: SHA256Digest
+        internal var via: UserID?
+        internal var erasedExternalID: String
+        internal var isMacro: Bool
+
+        internal init(
+            caseID: CaseID,
+            version: UInt64 = 0,
+            at: Timestamp,
+            actor: UserID,
+            role: Role,
+            isByLink: Bool = false,
+            action: ActionName,
+            firstEntry: UInt64 = 0,
+            entryCount: UInt32 = 0,
+            publicEntryCount: UInt32 = 0,
+            before: CaseOutline? = nil,
+            after: CaseOutline,
+            dueAt: Timestamp? = nil,
+            publicDigest: SHA256Digest? = nil,
+            staffDigest: SHA256Digest? = nil,
+            previous: SHA256Digest,
+            via: UserID? = nil,
+            erasedExternalID: String = "",
+            isMacro: Bool = false
+        ) {
+            self.caseID = caseID
+            self.version = version
+            self.at = at
+            self.actor = actor
+            self.role = role
+            self.isByLink = isByLink
+            self.action = action
+            self.firstEntry = firstEntry
+            self.entryCount = entryCount
+            self.publicEntryCount = publicEntryCount
+            self.before = before
+            self.after = after
+            self.dueAt = dueAt
+            self.publicDigest = publicDigest
+            self.staffDigest = staffDigest
+            self.previous = previous
+            self.via = via
+            self.erasedExternalID = erasedExternalID
+            self.isMacro = isMacro
+        }
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(501, self.isMacro)
+            writer.plain(500, self.erasedExternalID)
+            writer.optional(440, self.via)
+            writer.plain(16, self.previous)
+            writer.optional(15, self.staffDigest)
+            writer.optional(14, self.publicDigest)
+            writer.optional(13, self.dueAt)
+            writer.plain(12, self.after)
+            writer.optional(11, self.before)
+            writer.plain(10, self.publicEntryCount)
+            writer.plain(9, self.entryCount)
+            writer.plain(8, self.firstEntry)
+            writer.plain(7, self.action)
+            writer.plain(6, self.isByLink)
+            writer.plain(5, self.role)
+            writer.plain(4, self.actor)
+            writer.plain(3, self.at)
+            writer.plain(2, self.version)
+            writer.plain(1, self.caseID)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.caseID = try reader.plain(1)
+            self.version = try reader.plain(2)
+            self.at = try reader.plain(3)
+            self.actor = try reader.plain(4)
+            self.role = try reader.plain(5)
+            self.isByLink = try reader.plain(6)
+            self.action = try reader.plain(7)
+            self.firstEntry = try reader.plain(8)
+            self.entryCount = try reader.plain(9)
+            self.publicEntryCount = try reader.plain(10)
+            self.before = try reader.optional(11)
+            self.after = try reader.plain(12)
+            self.dueAt = try reader.optional(13)
+            self.publicDigest = try reader.optional(14)
+            self.staffDigest = try reader.optional(15)
+            self.previous = try reader.plain(16)
+            self.via = try reader.optional(440)
+            self.erasedExternalID = try reader.plain(500)
+            self.isMacro = try reader.plain(501)
+        }
+
+        internal static func == (left: Self, right: Self) -> Bool {
+            guard left.caseID == right.caseID else { return false }
+            guard left.version == right.version else { return false }
+            guard left.at == right.at else { return false }
+            guard left.actor == right.actor else { return false }
+            guard left.role == right.role else { return false }
+            guard left.isByLink == right.isByLink else { return false }
+            guard left.action == right.action else { return false }
+            guard left.firstEntry == right.firstEntry else { return false }
+            guard left.entryCount == right.entryCount else { return false }
+            guard left.publicEntryCount == right.publicEntryCount else { return false }
+            guard left.before == right.before else { return false }
+            guard left.after == right.after else { return false }
+            guard left.dueAt == right.dueAt else { return false }
+            guard left.publicDigest == right.publicDigest else { return false }
+            guard left.staffDigest == right.staffDigest else { return false }
+            guard left.previous == right.previous else { return false }
+            guard left.via == right.via else { return false }
+            guard left.erasedExternalID.hasSameBytes(as: right.erasedExternalID) else { return false }
+            guard left.isMacro == right.isMacro else { return false }
+            return true
+        }
+    }
+
+    var box: Box<Fields>
+
+    package var caseID: CaseID {
+        get { box.value.caseID }
+        _modify { Box.makeUnique(&box); yield &box.value.caseID }
+    }
     /// The case's version after the command; the first entry has 1.
-    package var version: UInt64
+    package var version: UInt64 {
+        get { box.value.version }
+        _modify { Box.makeUnique(&box); yield &box.value.version }
+    }
     /// The time of the command, by the shard's clock.
-    package var at: Timestamp
+    package var at: Timestamp {
+        get { box.value.at }
+        _modify { Box.makeUnique(&box); yield &box.value.at }
+    }
     /// The name of a staff member, or a salted digest for a customer.
-    package var actor: UserID
-    package var role: Role
+    package var actor: UserID {
+        get { box.value.actor }
+        _modify { Box.makeUnique(&box); yield &box.value.actor }
+    }
+    package var role: Role {
+        get { box.value.role }
+        _modify { Box.makeUnique(&box); yield &box.value.role }
+    }
     /// The command came through the link in an email.
-    package var isByLink: Bool
-    package var action: ActionName
+    package var isByLink: Bool {
+        get { box.value.isByLink }
+        _modify { Box.makeUnique(&box); yield &box.value.isByLink }
+    }
+    package var action: ActionName {
+        get { box.value.action }
+        _modify { Box.makeUnique(&box); yield &box.value.action }
+    }
     /// The number of the first history entry that the command created.
-    package var firstEntry: UInt64
+    package var firstEntry: UInt64 {
+        get { box.value.firstEntry }
+        _modify { Box.makeUnique(&box); yield &box.value.firstEntry }
+    }
     /// The number of history entries that the command created.
-    package var entryCount: UInt32
+    package var entryCount: UInt32 {
+        get { box.value.entryCount }
+        _modify { Box.makeUnique(&box); yield &box.value.entryCount }
+    }
     /// The number of created entries that the customer may read.
-    package var publicEntryCount: UInt32
+    package var publicEntryCount: UInt32 {
+        get { box.value.publicEntryCount }
+        _modify { Box.makeUnique(&box); yield &box.value.publicEntryCount }
+    }
     /// The case's status, assignee and other outline fields before the command, with the requester
     /// omitted. Absent if the command created the case or did not change these fields.
-    package var before: CaseOutline?
+    package var before: CaseOutline? {
+        get { box.value.before }
+        _modify { Box.makeUnique(&box); yield &box.value.before }
+    }
     /// The case's status, assignee and other outline fields after the command, with the requester
     /// omitted.
-    package var after: CaseOutline
+    package var after: CaseOutline {
+        get { box.value.after }
+        _modify { Box.makeUnique(&box); yield &box.value.after }
+    }
     /// The earliest timer that the command set.
-    package var dueAt: Timestamp?
+    package var dueAt: Timestamp? {
+        get { box.value.dueAt }
+        _modify { Box.makeUnique(&box); yield &box.value.dueAt }
+    }
     /// SHA-256 of the salt and the command's public content. Absent if there is no public content.
-    package var publicDigest: SHA256Digest?
+    package var publicDigest: SHA256Digest? {
+        get { box.value.publicDigest }
+        _modify { Box.makeUnique(&box); yield &box.value.publicDigest }
+    }
     /// SHA-256 of the salt and the command's staff-only content. Absent if there is no staff-only
     /// content.
-    package var staffDigest: SHA256Digest?
+    package var staffDigest: SHA256Digest? {
+        get { box.value.staffDigest }
+        _modify { Box.makeUnique(&box); yield &box.value.staffDigest }
+    }
     /// SHA-256 of the previous audit entry's stored bytes. All zeros in the first entry.
-    package var previous: SHA256Digest
+    package var previous: SHA256Digest {
+        get { box.value.previous }
+        _modify { Box.makeUnique(&box); yield &box.value.previous }
+    }
     /// The integration that handed in the customer's words.
-    package var via: UserID?
+    package var via: UserID? {
+        get { box.value.via }
+        _modify { Box.makeUnique(&box); yield &box.value.via }
+    }
+    /// Set by an erasure to the case's external ID, so that a webhook can name the copy to erase.
+    package var erasedExternalID: String {
+        get { box.value.erasedExternalID }
+        _modify { Box.makeUnique(&box); yield &box.value.erasedExternalID }
+    }
+    /// True if the command ran a macro, whose steps its caller did not name.
+    package var isMacro: Bool {
+        get { box.value.isMacro }
+        _modify { Box.makeUnique(&box); yield &box.value.isMacro }
+    }
 
     package init(
         caseID: CaseID,
@@ -59,66 +253,18 @@ package struct AuditEntry: Hashable, Sendable, ProtoMessage {
         publicDigest: SHA256Digest? = nil,
         staffDigest: SHA256Digest? = nil,
         previous: SHA256Digest,
-        via: UserID? = nil
+        via: UserID? = nil,
+        erasedExternalID: String = "",
+        isMacro: Bool = false
     ) {
-        self.caseID = caseID
-        self.version = version
-        self.at = at
-        self.actor = actor
-        self.role = role
-        self.isByLink = isByLink
-        self.action = action
-        self.firstEntry = firstEntry
-        self.entryCount = entryCount
-        self.publicEntryCount = publicEntryCount
-        self.before = before
-        self.after = after
-        self.dueAt = dueAt
-        self.publicDigest = publicDigest
-        self.staffDigest = staffDigest
-        self.previous = previous
-        self.via = via
+        box = Box(Fields(caseID: caseID, version: version, at: at, actor: actor, role: role, isByLink: isByLink, action: action, firstEntry: firstEntry, entryCount: entryCount, publicEntryCount: publicEntryCount, before: before, after: after, dueAt: dueAt, publicDigest: publicDigest, staffDigest: staffDigest, previous: previous, via: via, erasedExternalID: erasedExternalID, isMacro: isMacro))
     }
 
-    package func writeFields(to writer: inout ProtoWriter) {
-        writer.optional(440, self.via)
-        writer.plain(16, self.previous)
-        writer.optional(15, self.staffDigest)
-        writer.optional(14, self.publicDigest)
-        writer.optional(13, self.dueAt)
-        writer.plain(12, self.after)
-        writer.optional(11, self.before)
-        writer.plain(10, self.publicEntryCount)
-        writer.plain(9, self.entryCount)
-        writer.plain(8, self.firstEntry)
-        writer.plain(7, self.action)
-        writer.plain(6, self.isByLink)
-        writer.plain(5, self.role)
-        writer.plain(4, self.actor)
-        writer.plain(3, self.at)
-        writer.plain(2, self.version)
-        writer.plain(1, self.caseID)
-    }
-
-    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.caseID = try reader.plain(1)
-        self.version = try reader.plain(2)
-        self.at = try reader.plain(3)
-        self.actor = try reader.plain(4)
-        self.role = try reader.plain(5)
-        self.isByLink = try reader.plain(6)
-        self.action = try reader.plain(7)
-        self.firstEntry = try reader.plain(8)
-        self.entryCount = try reader.plain(9)
-        self.publicEntryCount = try reader.plain(10)
-        self.before = try reader.optional(11)
-        self.after = try reader.plain(12)
-        self.dueAt = try reader.optional(13)
-        self.publicDigest = try reader.optional(14)
-        self.staffDigest = try reader.optional(15)
-        self.previous = try reader.plain(16)
-        self.via = try reader.optional(440)
-    }
+    package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 }
 
 /// The customer names that an audit entry omits. After a case is erased, they are kept for ten more

@@ -121,7 +121,7 @@ package struct ProfileEvent: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A profile's row in the feed. It has none of the customer's data, so it outlives an erasure.
+/// A profile's row in the feed. It has only IDs, so it outlives an erasure.
 package struct ProfileFeedRow: Hashable, Sendable, ProtoMessage {
     package var id: CaseID
     /// The profile's version after the change.
@@ -132,6 +132,15 @@ package struct ProfileFeedRow: Hashable, Sendable, ProtoMessage {
     /// The profile that the merge has hidden, if the other customer had one.
     package var merged: CaseID?
     package var isErasure: Bool
+    /// The external ID of the erased profile, or of the one that the merge has hidden.
+    package var externalID: String
+    /// See `ProfileCommand.is_side_effect`.
+    package var isSideEffect: Bool
+    /// True for the erasure of a customer without a profile. `id` then names nothing.
+    package var lacksProfile: Bool
+    /// The SHA-256 of that customer's identity. It has a column of its own, which is emptied when the row
+    /// expires from the feed.
+    package var identityDigest: [UInt8]
 
     package init(
         id: CaseID,
@@ -139,7 +148,11 @@ package struct ProfileFeedRow: Hashable, Sendable, ProtoMessage {
         by: UserID,
         isMerge: Bool = false,
         merged: CaseID? = nil,
-        isErasure: Bool = false
+        isErasure: Bool = false,
+        externalID: String = "",
+        isSideEffect: Bool = false,
+        lacksProfile: Bool = false,
+        identityDigest: [UInt8] = []
     ) {
         self.id = id
         self.version = version
@@ -147,9 +160,17 @@ package struct ProfileFeedRow: Hashable, Sendable, ProtoMessage {
         self.isMerge = isMerge
         self.merged = merged
         self.isErasure = isErasure
+        self.externalID = externalID
+        self.isSideEffect = isSideEffect
+        self.lacksProfile = lacksProfile
+        self.identityDigest = identityDigest
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(10, self.identityDigest)
+        writer.plain(9, self.lacksProfile)
+        writer.plain(8, self.isSideEffect)
+        writer.plain(7, self.externalID)
         writer.plain(6, self.isErasure)
         writer.optional(5, self.merged)
         writer.plain(4, self.isMerge)
@@ -165,6 +186,24 @@ package struct ProfileFeedRow: Hashable, Sendable, ProtoMessage {
         self.isMerge = try reader.plain(4)
         self.merged = try reader.optional(5)
         self.isErasure = try reader.plain(6)
+        self.externalID = try reader.plain(7)
+        self.isSideEffect = try reader.plain(8)
+        self.lacksProfile = try reader.plain(9)
+        self.identityDigest = try reader.plain(10)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.id == right.id else { return false }
+        guard left.version == right.version else { return false }
+        guard left.by == right.by else { return false }
+        guard left.isMerge == right.isMerge else { return false }
+        guard left.merged == right.merged else { return false }
+        guard left.isErasure == right.isErasure else { return false }
+        guard left.externalID.hasSameBytes(as: right.externalID) else { return false }
+        guard left.isSideEffect == right.isSideEffect else { return false }
+        guard left.lacksProfile == right.lacksProfile else { return false }
+        guard left.identityDigest == right.identityDigest else { return false }
+        return true
     }
 }
 
@@ -324,6 +363,7 @@ package struct ProfileCommand: Hashable, Sendable, ProtoMessage, CustomReflectab
         internal var expectedVersion: UInt64?
         internal var action: ProfileAction
         internal var merged: CaseID?
+        internal var isSideEffect: Bool
 
         internal init(
             id: CaseID? = nil,
@@ -332,7 +372,8 @@ package struct ProfileCommand: Hashable, Sendable, ProtoMessage, CustomReflectab
             by: UserID,
             expectedVersion: UInt64? = nil,
             action: ProfileAction,
-            merged: CaseID? = nil
+            merged: CaseID? = nil,
+            isSideEffect: Bool = false
         ) {
             self.id = id
             self.identity = identity
@@ -341,9 +382,11 @@ package struct ProfileCommand: Hashable, Sendable, ProtoMessage, CustomReflectab
             self.expectedVersion = expectedVersion
             self.action = action
             self.merged = merged
+            self.isSideEffect = isSideEffect
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(501, self.isSideEffect)
             writer.optional(500, self.merged)
             writer.plain(6, self.action)
             writer.optional(5, self.expectedVersion)
@@ -361,6 +404,7 @@ package struct ProfileCommand: Hashable, Sendable, ProtoMessage, CustomReflectab
             self.expectedVersion = try reader.optional(5)
             self.action = try reader.plain(6)
             self.merged = try reader.optional(500)
+            self.isSideEffect = try reader.plain(501)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -371,6 +415,7 @@ package struct ProfileCommand: Hashable, Sendable, ProtoMessage, CustomReflectab
             guard left.expectedVersion == right.expectedVersion else { return false }
             guard left.action == right.action else { return false }
             guard left.merged == right.merged else { return false }
+            guard left.isSideEffect == right.isSideEffect else { return false }
             return true
         }
     }
@@ -409,6 +454,11 @@ package struct ProfileCommand: Hashable, Sendable, ProtoMessage, CustomReflectab
         get { box.value.merged }
         _modify { Box.makeUnique(&box); yield &box.value.merged }
     }
+    /// True if the user asked for something else, so that their own webhook gets this change too.
+    package var isSideEffect: Bool {
+        get { box.value.isSideEffect }
+        _modify { Box.makeUnique(&box); yield &box.value.isSideEffect }
+    }
 
     package init(
         id: CaseID? = nil,
@@ -417,9 +467,10 @@ package struct ProfileCommand: Hashable, Sendable, ProtoMessage, CustomReflectab
         by: UserID,
         expectedVersion: UInt64? = nil,
         action: ProfileAction,
-        merged: CaseID? = nil
+        merged: CaseID? = nil,
+        isSideEffect: Bool = false
     ) {
-        box = Box(Fields(id: id, identity: identity, name: name, by: by, expectedVersion: expectedVersion, action: action, merged: merged))
+        box = Box(Fields(id: id, identity: identity, name: name, by: by, expectedVersion: expectedVersion, action: action, merged: merged, isSideEffect: isSideEffect))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -439,6 +490,9 @@ package enum ProfileAction: Hashable, Sendable, ProtoMessage {
     case forget([UserID])
     /// Counts as a change of a profile that was merged away, and is a customer of its own again.
     case reappear
+    /// Changes no profile, but tells webhooks that a customer without one has been erased. Holds the SHA-256
+    /// of their identity.
+    case reportErasure(SHA256Digest)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -448,6 +502,7 @@ package enum ProfileAction: Hashable, Sendable, ProtoMessage {
         case .undoMerge: 3
         case .forget: 4
         case .reappear: 5
+        case .reportErasure: 500
         }
     }
 
@@ -470,6 +525,8 @@ package enum ProfileAction: Hashable, Sendable, ProtoMessage {
         case .reappear:
             let end = writer.count
             writer.nest(5, since: end)
+        case .reportErasure(let value500):
+            writer.put(500, value500)
         }
     }
 
@@ -494,6 +551,8 @@ package enum ProfileAction: Hashable, Sendable, ProtoMessage {
             self = .reappear
             try reader.leave(outer)
             try reader.advance()
+        case 500:
+            self = .reportErasure(try reader.take())
         default: throw reader.unexpected
         }
     }

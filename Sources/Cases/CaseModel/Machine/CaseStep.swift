@@ -67,11 +67,13 @@ package final class CaseStep: Equatable, Sendable {
             previous: record.auditHead
         )
         audit.via = command.actor.via
+        if command.changes?.isMacro == true { audit.isMacro = true }
         var timers = record.timers
         if let before {
             if before.requester.identity != names.requester {
                 names.former = before.requester.identity
             }
+            if audit.action == .erase { audit.erasedExternalID = before.externalID }
             let outline = CaseOutline(before)
             if outline != audit.after || names.former != nil { audit.before = outline }
             if !timers.isEmpty { timers.removeAll(where: before.timers.contains) }

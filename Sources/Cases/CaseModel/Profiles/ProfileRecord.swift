@@ -45,7 +45,7 @@ extension ProfileRecord {
             }
             next.undo(merge)
         case .forget(let identities): next.forget(identities)
-        case .reappear: break
+        case .reappear, .reportErasure: break
         }
         next.version += 1
         next.updatedAt = time

@@ -447,6 +447,8 @@ package struct FeedItem: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var after: CaseOutline
         internal var dueAt: Timestamp?
         internal var via: UserID?
+        internal var erasedExternalID: String
+        internal var isMacro: Bool
         internal var profile: ProfileFeedRow?
 
         internal init(
@@ -464,6 +466,8 @@ package struct FeedItem: Hashable, Sendable, ProtoMessage, CustomReflectable {
             after: CaseOutline,
             dueAt: Timestamp? = nil,
             via: UserID? = nil,
+            erasedExternalID: String = "",
+            isMacro: Bool = false,
             profile: ProfileFeedRow? = nil
         ) {
             self.position = position
@@ -480,10 +484,14 @@ package struct FeedItem: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.after = after
             self.dueAt = dueAt
             self.via = via
+            self.erasedExternalID = erasedExternalID
+            self.isMacro = isMacro
             self.profile = profile
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(502, self.isMacro)
+            writer.plain(501, self.erasedExternalID)
             writer.optional(500, self.profile)
             writer.optional(440, self.via)
             writer.optional(13, self.dueAt)
@@ -517,6 +525,29 @@ package struct FeedItem: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.dueAt = try reader.optional(13)
             self.via = try reader.optional(440)
             self.profile = try reader.optional(500)
+            self.erasedExternalID = try reader.plain(501)
+            self.isMacro = try reader.plain(502)
+        }
+
+        internal static func == (left: Self, right: Self) -> Bool {
+            guard left.position == right.position else { return false }
+            guard left.at == right.at else { return false }
+            guard left.caseID == right.caseID else { return false }
+            guard left.version == right.version else { return false }
+            guard left.action == right.action else { return false }
+            guard left.by == right.by else { return false }
+            guard left.role == right.role else { return false }
+            guard left.firstEntry == right.firstEntry else { return false }
+            guard left.entryCount == right.entryCount else { return false }
+            guard left.publicEntryCount == right.publicEntryCount else { return false }
+            guard left.before == right.before else { return false }
+            guard left.after == right.after else { return false }
+            guard left.dueAt == right.dueAt else { return false }
+            guard left.via == right.via else { return false }
+            guard left.erasedExternalID.hasSameBytes(as: right.erasedExternalID) else { return false }
+            guard left.isMacro == right.isMacro else { return false }
+            guard left.profile == right.profile else { return false }
+            return true
         }
     }
 
@@ -588,6 +619,16 @@ package struct FeedItem: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.via }
         _modify { Box.makeUnique(&box); yield &box.value.via }
     }
+    /// See `AuditEntry.erased_external_id`.
+    package var erasedExternalID: String {
+        get { box.value.erasedExternalID }
+        _modify { Box.makeUnique(&box); yield &box.value.erasedExternalID }
+    }
+    /// See `AuditEntry.is_macro`.
+    package var isMacro: Bool {
+        get { box.value.isMacro }
+        _modify { Box.makeUnique(&box); yield &box.value.isMacro }
+    }
     /// Set if the command changed a customer's profile and no case. Of the other fields, only
     /// `position` and `at` then mean anything.
     package var profile: ProfileFeedRow? {
@@ -610,9 +651,11 @@ package struct FeedItem: Hashable, Sendable, ProtoMessage, CustomReflectable {
         after: CaseOutline,
         dueAt: Timestamp? = nil,
         via: UserID? = nil,
+        erasedExternalID: String = "",
+        isMacro: Bool = false,
         profile: ProfileFeedRow? = nil
     ) {
-        box = Box(Fields(position: position, at: at, caseID: caseID, version: version, action: action, by: by, role: role, firstEntry: firstEntry, entryCount: entryCount, publicEntryCount: publicEntryCount, before: before, after: after, dueAt: dueAt, via: via, profile: profile))
+        box = Box(Fields(position: position, at: at, caseID: caseID, version: version, action: action, by: by, role: role, firstEntry: firstEntry, entryCount: entryCount, publicEntryCount: publicEntryCount, before: before, after: after, dueAt: dueAt, via: via, erasedExternalID: erasedExternalID, isMacro: isMacro, profile: profile))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }

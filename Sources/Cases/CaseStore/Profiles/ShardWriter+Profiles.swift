@@ -27,6 +27,13 @@ extension ShardWriter {
         _ command: ProfileCommand,
         at time: Timestamp
     ) throws(StoreError) -> ShardResult {
+        if case .reportErasure(let digest) = command.action {
+            let unused = CaseID.next(after: nil, at: time, in: shard)
+            var row = ProfileFeedRow(id: unused, by: UserID(""))
+            (row.isErasure, row.lacksProfile, row.identityDigest) = (true, true, digest.bytes)
+            try appendToFeed(row)
+            return .profile(ProfileReceipt(id: unused, version: 0))
+        }
         // Two first changes of one customer meet in this shard, and must write one profile.
         var id = command.id
         if id == nil { id = try profiles.holders(of: command.identity).first }
@@ -42,7 +49,14 @@ extension ShardWriter {
         case .success(let profile):
             try profiles.save(profile, over: old)
             var row = ProfileFeedRow(id: profile.id, version: profile.version, by: command.by)
-            if case .merge = command.action { (row.isMerge, row.merged) = (true, command.merged) }
+            row.isSideEffect = command.isSideEffect
+            if case .merge(let other, _, _) = command.action {
+                (row.isMerge, row.merged) = (true, command.merged)
+                // A profile without an external ID takes the other's over.
+                if other.externalID != profile.details.externalID {
+                    row.externalID = other.externalID
+                }
+            }
             try appendToFeed(row)
             // Erasing a person who has left the profile reaches only its history, so the log
             // forgets the rest now.
@@ -56,7 +70,7 @@ extension ShardWriter {
         guard let profile = try profiles.load(id) else { return false }
         try profiles.erase(profile, at: memory.state.shardTime)
         var row = ProfileFeedRow(id: id, version: profile.version + 1, by: UserID(""))
-        row.isErasure = true
+        (row.isErasure, row.externalID) = (true, profile.details.externalID)
         try appendToFeed(row)
         noteErasure()
         return true

@@ -43,7 +43,7 @@ extension FeedItem {
         )
         before?.requester = names.former ?? names.requester
         after.requester = names.requester
-        via = head.via
+        (via, erasedExternalID, isMacro) = (head.via, head.erasedExternalID, head.isMacro)
     }
 
     /// Creates the item for a profile's row. Readers get it although they skip it, because their

@@ -82,13 +82,13 @@ package struct ShardReader {
             WHERE position > ? ORDER BY position LIMIT ?
             """
         let items = try sql.all(select, position, Self.page(limit)) {
-            try $0.bits(3) == 0
-                ? FeedItem(
-                    $0.value(0, as: ProfileFeedRow.self),
-                    $0.instant(4),
-                    position: $0.bits(2)
-                )
-                : FeedItem($0.value(0), $0.value(1), position: $0.bits(2))
+            (row: PreparedStatement) throws -> FeedItem in
+            guard row.bits(3) == 0 else {
+                return try FeedItem(row.value(0), row.value(1), position: row.bits(2))
+            }
+            var profile = try row.value(0, as: ProfileFeedRow.self)
+            profile.identityDigest = row.bytes(1)
+            return FeedItem(profile, row.instant(4), position: row.bits(2))
         }
         assert(items.first.map { $0.position == position + 1 } ?? true, "the feed has no gaps")
         return items

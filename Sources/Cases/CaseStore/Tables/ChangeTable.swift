@@ -52,9 +52,20 @@ struct ChangeTable {
     func append(_ row: ProfileFeedRow, at position: UInt64, _ time: Timestamp) throws(StoreError) {
         let insert = """
             INSERT INTO changes (position, at, case_id, last_entry, head, names, salt, public, staff, moves)
-            VALUES (?, ?, 0, 0, ?, x'', x'', x'', x'', 0)
+            VALUES (?, ?, 0, 0, ?, ?, x'', x'', x'', 0)
             """
-        try sql.run(insert, position, time, row.encodedBytes)
+        var head = row
+        head.identityDigest = []
+        try sql.run(insert, position, time, head.encodedBytes, row.identityDigest)
+    }
+
+    /// Drops the digests of erased customers' identities from the rows that expire from the feed.
+    func forgetDigests(after floor: UInt64, through end: UInt64) throws(StoreError) {
+        let update = """
+            UPDATE changes SET names = x''
+            WHERE position > ? AND position <= ? AND +case_id = 0 AND length(names) > 0
+            """
+        try sql.run(update, floor, end)
     }
 
     /// Erases a case's contents, salts and raw messages. The audit entries in the `head` column are

@@ -280,6 +280,7 @@ final class ShardWriter {
             return
         }
         assert(end > floor && end <= memory.state.feedPosition)
+        try history.forgetDigests(after: floor, through: end)
         memory.state.feedFloor = end
         memory.oldestFeedItem = try history.time(after: end)
     }

@@ -70,9 +70,10 @@ import Testing
         #expect(cluster.state.webhook("crm")?.progress.setAside.map(\.eventID) == ["evt_1_1_6"])
     }
 
-    @Test mutating func theRemovalOfAWebhooksAccountIsAProblem() {
-        cluster.must(.removeUser(UserID("eva")))
-        #expect(cluster.state.webhookProblems.count == 1)
+    @Test mutating func aWebhooksUserCannotBeRemoved() {
+        cluster.apply(.removeUser(UserID("eva")))
+        #expect(cluster.state.user(UserID("eva")) != nil)
+        cluster.must(.remove(.webhook, "crm"), .removeUser(UserID("eva")))
     }
 
     @Test func aCustomerCannotRedirectTheCRMLink() {

@@ -98,12 +98,13 @@ extension CustomerService {
                 key: "\(id) \(receipt.version) \(profile.id)",
                 requestHash: .zero
             )
-            let command = ProfileCommand(
+            var command = ProfileCommand(
                 id: profile.id,
                 identity: profile.identities[0],
                 by: actor.id,
                 action: .reappear
             )
+            command.isSideEffect = true
             // A refusal means that the profile has been erased since.
             _ = try await propose(command, scope)
         }
@@ -143,8 +144,10 @@ extension CustomerService {
             }
         }
         guard change != ProfileChange() else { return }
+        var write = command(.change(change), on: known, by: actor)
+        write.isSideEffect = true
         // A refusal, as by a full profile, is no error: the case has the three values anyway.
-        _ = try await propose(command(.change(change), on: known, by: actor), scope)
+        _ = try await propose(write, scope)
     }
 
     /// Puts a case's address and number in one profile, after staff have given a caller's case an

@@ -47,9 +47,26 @@ extension CustomerService {
         }
         for profile in known.hidden { try await forget(known, in: profile, by: actor) }
         try await forgetInHistories(known, by: actor)
-        if let profile = known.profile { try await eraseProfile(profile.id) }
+        if let profile = known.profile {
+            try await eraseProfile(profile.id)
+        } else if !context.system.machine.state.webhooks.isEmpty {
+            try await reportErasure(of: identity, by: actor)
+        }
         report.done = true
         return report
+    }
+
+    /// Gives webhooks an event for a customer without a profile. The command has only a digest.
+    private func reportErasure(of identity: UserID, by actor: Actor) async throws {
+        let digest = SHA256Digest(hashing: Array(identity.rawValue.utf8))
+        let command = ProfileCommand(
+            identity: UserID(""),
+            by: actor.id,
+            action: .reportErasure(digest)
+        )
+        let scope = Self.newScope(actor)
+        _ = try await context.propose(.onProfile(command, scope), to: context.shard(of: scope))
+            .refusalAsError.get()
     }
 
     /// True if the text is the ID of a profile that exists no more.

@@ -33,7 +33,7 @@ extension ReadWebhookEvent: ShardQuery {
         return Answer(position: position, hasMore: position < last, event: nil, subject: "")
     }
 
-    /// Returns nil if the caller may not see the change, or has made it.
+    /// Returns nil if the caller may not see the change, or knows all of it from their own call.
     private func change(for item: FeedItem, in shard: ShardReader) throws -> WebhookChange? {
         if let row = item.profile { return try profileChange(for: row, in: shard) }
         var change = WebhookChange()
@@ -42,26 +42,45 @@ extension ReadWebhookEvent: ShardQuery {
         func isShown(_ outline: CaseOutline?) -> Bool {
             outline?.status != .deleted && outline?.isVisible(to: caller, as: item.caseID) == true
         }
-        // The receiver may have a copy from a time when its account saw the case.
-        if item.action == .erase { return change.typed([.erased]) }
+        if item.action == .erase {
+            // The receiver may have a copy from a time when its user saw the case, so the event goes to
+            // all. Another team's external ID does not.
+            var outline = item.after
+            outline.status = .closed
+            if isShown(outline) { change.externalID = item.erasedExternalID }
+            return change.typed([.erased])
+        }
         // A message that an integration hands in is stored as the customer's.
         let isOwn = item.via == caller.id || item.by == caller.id && item.role != .requester
-        guard !isOwn else { return nil }
         if isForPeople, item.action == .markRead || item.action == .delivered { return nil }
         guard isShown(item.after) else {
-            guard isShown(item.before) else { return nil }
+            guard isShown(item.before), !isOwn || item.after.status != .deleted,
+                let record = try shard.record(item.caseID)
+            else { return nil }
             // The event that brought the case back has been sent since, and must stay the last word.
-            if isResend, isShown(try shard.outline(of: item.caseID)) { return nil }
+            if isResend, isShown(CaseOutline(record)) { return nil }
+            change.externalID = record.externalID
+            if record.isErased {
+                change.externalID = try shard.audit(of: record.id).last?.erasedExternalID ?? ""
+            }
             return change.typed([.removed])
         }
         guard let record = try shard.record(item.caseID), !record.isErased,
             CaseMachine.maySee(caller, record), !isResend || record.status != .deleted
         else { return nil }
+        let numbers = item.firstEntry..<item.firstEntry + UInt64(item.entryCount)
+        let events = try shard.events(of: item.caseID, numbered: numbers) ?? []
+        guard !isOwn || Self.hasSideEffect(item, events) else { return nil }
+        change.externalID = record.externalID
         change.entries = try entries(of: item, record, in: shard)
+        if isOwn {
+            change.entries.removeAll {
+                let isCallers = $0.via == caller.id.rawValue || $0.author.id == caller.id.rawValue
+                return isCallers && ($0.kind == .created || $0.kind == .reply || $0.kind == .note)
+            }
+        }
         (change.action, change.actor) = (item.action.label, (item.via ?? item.by).rawValue)
         change.status = item.after.status
-        let own = item.firstEntry..<item.firstEntry + UInt64(item.entryCount)
-        let events = try shard.events(of: item.caseID, numbered: own) ?? []
         if item.version > 1 {
             change.previous = try PreviousValues(before: item, events, of: record, in: shard)
         }
@@ -76,6 +95,22 @@ extension ReadWebhookEvent: ShardQuery {
         return change
     }
 
+    /// True if a change did more than its call said. A new status or assignee is what most actions ask
+    /// for, but not a message.
+    private static func hasSideEffect(_ item: FeedItem, _ events: [CaseEvent]) -> Bool {
+        let isMessage = item.action == .reply || item.action == .note
+        return events.contains { event in
+            switch event {
+            case .triggered: true
+            case .created(let new): new.links.contains { $0.kind == .followUpOf }
+            case .linked: item.action != .link
+            case .statusChanged, .assigneeChanged, .queueChanged, .fieldChanged, .tagChanged:
+                isMessage || item.isMacro
+            default: false
+            }
+        }
+    }
+
     /// `WebhookSender` adds the profile, because only all shards together know which one counts.
     private func profileChange(
         for row: ProfileFeedRow,
@@ -85,8 +120,19 @@ extension ReadWebhookEvent: ShardQuery {
         var change = WebhookChange()
         change.version = row.version
         change.customer = WebhookCustomer.with { $0.id = KnownCustomer.id(of: row.id) }
-        if row.isErasure { return change.typed([.customerErased]) }
-        guard row.by != caller.id, let profile = try shard.profile(row.id) else { return nil }
+        if row.lacksProfile {
+            guard !row.identityDigest.isEmpty else { return nil }
+            change.customer?.id = "sha256:" + Hex.encode(row.identityDigest)
+        }
+        if row.isErasure {
+            // A reviewer sees only some customers, and an erased one's cases no longer tell which.
+            if caller.role.keepsProfiles { change.customer?.externalID = row.externalID }
+            return change.typed([.customerErased])
+        }
+        guard row.by != caller.id || row.isSideEffect, let profile = try shard.profile(row.id)
+        else {
+            return nil
+        }
         change.actor = row.by.rawValue
         if row.version > 1 { change.previous = PreviousValues(before: row.version, of: profile) }
         guard row.isMerge else { return change.typed([.customerUpdated]) }
@@ -94,7 +140,11 @@ extension ReadWebhookEvent: ShardQuery {
             $0.version == row.version && $0.field == ProfileEvent.Subject.merge.rawValue
                 && $0.to != ProfileEvent.erased
         }
-        change.mergedFrom = row.merged.map { KnownCustomer.id(of: $0) } ?? added?.to ?? ""
+        if let id = row.merged.map({ KnownCustomer.id(of: $0) }) ?? added?.to {
+            change.mergedFrom = WebhookCustomer.with {
+                ($0.id, $0.externalID) = (id, row.externalID)
+            }
+        }
         return change.typed([.customerMerged, .customerUpdated])
     }
 
@@ -154,12 +204,5 @@ extension WebhookChange {
     /// The type for a webhook with these `events`, or nil if it wants none that fits.
     func firstType(among wanted: [String]) -> String? {
         types.first { wanted.isEmpty || wanted.contains($0) }
-    }
-}
-
-extension ShardReader {
-    fileprivate func outline(of id: CaseID) throws -> CaseOutline? {
-        guard let record = try record(id) else { return nil }
-        return CaseOutline(record)
     }
 }

@@ -50,8 +50,11 @@ struct WebhookClient: Sendable {
         var delivery = WebhookDelivery(eventID: event.id, type: event.type, caseID: data.caseIDText)
         (delivery.caseNumber, delivery.attempt) = (data.number, (last?.attempt ?? 0) + 1)
         delivery.refusals = last?.refusals ?? 0
-        // A case's customer may be named by an email address, which no erasure would reach here.
-        if data.caseIDText.isEmpty { delivery.customerID = data.customer?.id ?? "" }
+        // A customer without a profile is named by their identity, which no erasure would reach here.
+        if data.caseIDText.isEmpty, let id = data.customer?.id, id.hasPrefix(KnownCustomer.idPrefix)
+        {
+            delivery.customerID = id
+        }
         let language = accounts.context.system.machine.state.settings.language
         let body = event.body(as: webhook.format, Language.named(language) ?? .english)
         let verdicts = Verdicts()

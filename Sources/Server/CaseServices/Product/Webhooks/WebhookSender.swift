@@ -105,7 +105,7 @@ struct WebhookSender: Sendable {
         guard var event = found.event, let change = event.data else { return attempt }
         let isOfCase = !change.caseIDText.isEmpty
         let profiles: Set<String> =
-            isOfCase ? [] : Set([found.subject, change.mergedFrom]).subtracting([""])
+            isOfCase ? [] : Set([found.subject, change.mergedFrom?.id ?? ""]).subtracting([""])
         let isFree = claims.profiles.withLock { held in
             guard held.isDisjoint(with: profiles) else { return false }
             held.formUnion(profiles)
@@ -161,16 +161,16 @@ struct WebhookSender: Sendable {
         guard found.types != [WebhookEventType.customerErased.rawValue] else { return found }
         guard let id = found.customer?.id, let now = try await customer(id) else { return nil }
         var change = found
-        if KnownCustomer.profileID(in: change.mergedFrom) != nil,
-            try await customer(change.mergedFrom)?.id == change.mergedFrom
+        if let other = change.mergedFrom?.id, KnownCustomer.profileID(in: other) != nil,
+            try await customer(other)?.id == other
         {
             // The merge has been undone since.
             change = change.typed([.customerUpdated])
-            change.mergedFrom = ""
+            change.mergedFrom = nil
         }
         if now.id == id {
             change.profile = now
-        } else if change.mergedFrom.isEmpty {
+        } else if change.mergedFrom == nil {
             return nil
         } else {
             change.previous = nil

@@ -195,6 +195,13 @@ final class WebhookService: Sendable {
         }
     }
 
+    private func reader(of webhook: WebhookRecord) throws(WireError) -> Actor {
+        guard let reader = state.reader(of: webhook) else {
+            throw .invalid("name", "is a webhook whose user may read no cases: choose another user")
+        }
+        return reader
+    }
+
     private func resend(_ request: ResendEventRequest) async throws -> ResendEventResponse {
         try await context.catchUpDirectory()
         let (webhook, id) = (try find(request.name), try named(request.eventID, "event_id"))
@@ -204,9 +211,7 @@ final class WebhookService: Sendable {
                 SystemRefusal.notFound(field: "event_id", id: "set-aside event with this ID")
             )
         }
-        guard let reader = state.reader(of: webhook) else {
-            throw WireError.invalid("name", "is a webhook whose user may read no cases")
-        }
+        let reader = try self.reader(of: webhook)
         let sender = WebhookSender(webhook: webhook, reader: reader, client: client.tests)
         let delivery = try await sender.resend(last)
         var report = WebhookProgress()
@@ -218,6 +223,7 @@ final class WebhookService: Sendable {
 
     private func test(_ webhook: WebhookRecord) async throws -> TestWebhookResponse {
         try requireOpen()
+        _ = try reader(of: webhook)
         let t = Language.named(state.settings.language) ?? .english
         let event = WebhookEvent.with {
             ($0.id, $0.type) = ("test_\(Hex.encode(ServiceContext.randomBytes(8)))", "webhook.test")

@@ -78,6 +78,25 @@ import Testing
         #expect(items.allSatisfy { $0.view(for: supervisor) == .hidden })
     }
 
+    @Test func theDigestOfAnErasedIdentityGoesWhenItsRowExpires() throws {
+        let fixture = try ShardFixture()
+        let digest = SHA256Digest(hashing: [1])
+        let command = ProfileCommand(
+            identity: UserID(""),
+            by: People.anna.id,
+            action: .reportErasure(digest)
+        )
+        let scope = IdempotencyScope(user: command.by, method: "m", key: "a", requestHash: .zero)
+        func stored() throws -> [UInt8]? {
+            try fixture.read { try $0.changes(after: 0, limit: 1) }.first?.profile?.identityDigest
+        }
+        try fixture.apply(.onProfile(command, scope))
+        #expect(try stored() == digest.bytes)
+        fixture.log.now = fixture.log.now + TimeSpan.days(8)
+        try fixture.apply(write(ProfileChange(name: "Kim"), key: "b"))
+        #expect(try stored() == [])
+    }
+
     @Test func anErasedProfileLeavesOnlyItsID() throws {
         let fixture = try ShardFixture()
         try fixture.apply(write(ProfileChange(name: "Kim"), key: "a"))

@@ -74,7 +74,7 @@ struct WebhookPage {
                 : nil,
             data.settings["public-url"] == ""
                 ? t(
-                    "Events have no link to their case until you enter the public address under General."
+                    "A link to a case may not work for the receiver until you enter the public address under General."
                 ) : nil,
         ].compactMap { $0 }
         return lines.isEmpty
