@@ -22,6 +22,7 @@ NAMES = dict(pair.split("=") for pair in """
     takes_tags=plus_addressing signs_in_once=single_use solved_at_once=first_contact_resolutions comment_pends=keep_open
     centre_name=company_name automatic_mails=automatic_emails trusted_mail_server=trusted_email_server mail_secret_file=email_secret_file
     too_many_calls=rate_limited no_room_for_files=quota_exceeded judge_clock=confirm_clock
+    no_way=unreachable in_hand=active_cases copy_to=cc service_levels=sla_targets principal=user principals=users
     """.split())
 # Old names that are ordinary words, in the places where users type them.
 TYPED = {

@@ -25,7 +25,8 @@ final class ChatDeliveries: Sendable {
     private let expected = Mutex<[Key: AsyncStream<Arrival>.Continuation]>([:])
 
     /// Runs `send`, and returns once the line has arrived.
-    /// - Throws: the error of `send`, or a refusal if the line takes longer than `Screens.timeout`.
+    /// - Throws: the error of `send`, or a refusal if the line takes longer than
+    ///   `SimulatedBrowsers.timeout`.
     func expect<Sent>(
         _ marker: Marker,
         at place: Place,

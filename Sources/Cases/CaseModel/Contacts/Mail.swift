@@ -173,7 +173,7 @@ extension CaseRecord {
 
     /// The `channelInfo` key for the first email's Reply-To address, if it differs from the
     /// sender's.
-    package static let replyTo = "answers-to"
+    package static let replyTo = "reply_to"
 
     /// Whether the undelivered email was a reply that the customer still needs. False for automatic
     /// email, email to an outdated address, and email sent before the case's solution was proposed.

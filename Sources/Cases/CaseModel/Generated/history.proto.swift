@@ -1385,7 +1385,7 @@ package struct CallChange: Hashable, Sendable, ProtoMessage, CustomReflectable {
 }
 
 /// Case statistics. They can be summed across shards and periods in any order. Sums wrap around, so
-/// that a difference has the same type. See `v1.Figures` for the meaning of each number.
+/// that a difference has the same type. See `v1.Metrics` for the meaning of each number.
 package struct CaseStatistics: Hashable, Sendable, ProtoMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var created: Int64

@@ -162,7 +162,7 @@ extension CustomerService {
             let record = try await context.query(ReadRecord(id), of: shard),
             let address = context.identity(typed: record.requester.email),
             let number = context.identity(typed: record.requester.phone),
-            // A stranger may have typed the address, and must not get into its assignee's profile.
+            // A stranger may have typed the address, and must not get into its owner's profile.
             !record.isUnverified
         else { return }
         var requester = record.requester
