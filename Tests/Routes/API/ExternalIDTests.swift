@@ -31,6 +31,41 @@ import Testing
         }
     }
 
+    @Test func theValueOfARemovedFieldCanBeWrittenBack() async throws {
+        try await withCentre { _, node in
+            let crm = try await CRM(node)
+            try await node.ctl("field add plan")
+            let id = try await crm.create(["fields": ["plan": "Pro"]])
+            try await node.ctl("field remove plan")
+            let steps: [(JSON, Int)] = [("Pro", 200), ("Max", 400), ("", 200), ("Pro", 400)]
+            for (value, status) in steps {
+                let change: JSON = ["case_id": .string(id), "update": ["fields": ["plan": value]]]
+                check(try await crm.status("Cases/Execute", change), is: status)
+            }
+        }
+    }
+
+    @Test func aPhoneNumberMustBeWhole() async throws {
+        try await withCentre { _, node in
+            let crm = try await CRM(node)
+            let requests: [(call: String, field: String, body: JSON)] = [
+                (
+                    "Cases/Create", "requester.phone",
+                    ["requester": ["phone": "070-1"], "message": "Hi"]
+                ),
+                (
+                    "Customers/Update", "add_identities[1]",
+                    ["customer": "a@a.example", "add_identities": ["b@a.example", "070-1"]]
+                ),
+            ]
+            for (call, field, body) in requests {
+                let error = try await node.send(call, body.bytes, as: crm.client).json
+                check(error["field"].text, is: field)
+                check(error["message"].text, has: "country code")
+            }
+        }
+    }
+
     @Test func aProfilesExternalIDIsUniqueAndSurvivesAMerge() async throws {
         try await withCentre(shards: 4) { centre, node in
             let crm = try await CRM(node)
@@ -41,7 +76,11 @@ import Testing
             check(try await crm.status("Customers/Get", ["external_id": "1"]), is: 404)
             let ann: JSON = ["customer": "ann@a.example", "name": "Ann", "external_id": "1"]
             let receipt = try await crm.call("Customers/Update", ann)
-            check(try await crm.call("Customers/Update", ann), is: receipt)
+            check(receipt["unchanged"], is: false)
+            check(
+                try await crm.call("Customers/Update", ann),
+                is: receipt.merging(["unchanged": true])
+            )
             check(try await holder("1").pick("id", "version"), is: [receipt["id"], 1])
             let bo: JSON = ["customer": "bo@b.example", "external_id": "1"]
             check(try await crm.status("Customers/Update", bo), is: 409)
@@ -50,16 +89,28 @@ import Testing
             let pair: JSON = ["customer": "ann@a.example", "other": "bo@b.example"]
             let kept = try await crm.call("Customers/Merge", pair)["id"]
             for external in ["1", "2"] { check(try await holder(external)["id"], is: kept) }
+            // The contact that was merged away must not overwrite the other.
+            let second: JSON = ["external_id": "2", "name": "Bo"]
+            for change in [second, second.merging(["customer": "bo@b.example"])] {
+                check(try await crm.status("Customers/Update", change), is: 409)
+            }
+            for external: JSON in ["3", "1"] {
+                try await crm.call("Customers/Update", ["customer": kept, "external_id": external])
+            }
+            try await crm.call("Customers/Update", ["external_id": "1", "company": "Berg"])
+            check(try await holder("1").pick("name", "company"), is: ["Ann", "Berg"])
             try await crm.call("Customers/UndoMerge", ["customer": kept])
             check(try await holder("2")["emails"], is: ["bo@b.example"])
             let shown = try await node.ctl("customer show --external-id 1", as: crm.client)[0]
             check(shown["name"], is: "Ann")
             try await centre.ctl("customer erase ann@a.example --yes")
-            check(try await crm.status("Customers/Get", ["external_id": "1"]), is: 404)
+            for call in ["Customers/Get", "Customers/Update"] {
+                check(try await crm.status(call, ["external_id": "1"]), is: 404)
+            }
         }
     }
 
-    @Test func updatedSincePagesThroughTheProfilesThatChanged() async throws {
+    @Test func updatedSincePagesThroughTheCustomersThatChanged() async throws {
         try await withCentre(shards: 4) { centre, node in
             let crm = try await CRM(node)
             func set(_ number: Int, company: String) async throws {
@@ -83,9 +134,11 @@ import Testing
                 defer { node.advance(by: .seconds(30)) }
                 return node.now.formatted(.iso8601)
             }
-            try await centre.email("No profile.")
+            for name in ["c0", "c1", "c2", "p0"] {
+                try await centre.email("No profile yet.", from: "\(name)@a.example")
+            }
             for number in 0..<5 { try await set(number, company: "Old") }
-            let all = ["p0", "p1", "p2", "p3", "p4"]
+            let all = ["c0", "c1", "c2", "p0", "p1", "p2", "p3", "p4"]
             check(try await changed(since: "2020-01-01T00:00:00Z"), is: all)
             let start = aMinuteLater()
             try await set(1, company: "Old")

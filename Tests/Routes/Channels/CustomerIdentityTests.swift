@@ -106,7 +106,11 @@ import Testing
                 check(try await customer("erase \(name)")["erased"], is: 0)
             }
             for name in [home, work, phone] {
-                check(try await customer("show \(name)").pick("version", "cases"), is: [0, []])
+                try await node.ctl(
+                    "customer show \(name)",
+                    as: centre.sam,
+                    refuses: "no such customer"
+                )
             }
             check(try await centre.show(bo)["status"], is: "new")
         }

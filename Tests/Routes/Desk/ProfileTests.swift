@@ -132,7 +132,7 @@ import Testing
             try await sam.press("Export all data")
             check(sam.header("Content-Disposition"), has: "attachment")
             let history = try JSON(parsing: sam.html)["customer"]["history"]
-            check(history.texts("to").contains("tel:\(number)"))
+            check(history.texts("new_value").contains("tel:\(number)"))
             let titles = try JSON(parsing: sam.html)["cases"].items.map { $0["case"]["title"].text }
             check(titles.sorted(), is: ["At work", "No light", "Slow in the evening"])
             try await sam.visit("/customers/\(id)")

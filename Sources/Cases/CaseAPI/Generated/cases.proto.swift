@@ -141,8 +141,8 @@ public struct CreateRequest: Hashable, Sendable, CallMessage, CustomReflectable 
         get { box.value.title }
         _modify { Box.makeUnique(&box); yield &box.value.title }
     }
-    /// The customer, with at least a name or an email address. Only a customer's own token may leave
-    /// it out.
+    /// The customer, with at least an identity, an email address, a phone number or a name. Only a
+    /// customer's own token may leave it out. An integration's phone number must be a whole one.
     public var requester: Requester? {
         get { box.value.requester }
         _modify { Box.makeUnique(&box); yield &box.value.requester }

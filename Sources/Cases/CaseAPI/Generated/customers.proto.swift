@@ -195,13 +195,11 @@ public struct CustomerEvent: Hashable, Sendable, CallMessage {
     public var field: String = ""
     /// The earlier value, the removed identity, the removed note's number, or an identity that left
     /// when a merge was undone. `(erased)` stands for the identity of somebody who has been erased.
-    public var from: String = ""
+    public var oldValue: String = ""
     /// The new value, the added identity, the added note's number, or an identity that a merge added.
-    public var to: String = ""
-    /// The user name of the person who made the change.
-    public var author: String = ""
-    /// That person's display name.
-    public var authorName: String = ""
+    public var newValue: String = ""
+    /// The user who made the change.
+    public var author: Author = .init()
     /// The time of the change.
     package var createdAtMs: Int64 = 0
 
@@ -209,23 +207,21 @@ public struct CustomerEvent: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(6, self.createdAtMs)
-        writer.plain(5, self.authorName)
-        writer.plain(4, self.author)
-        writer.plain(3, self.to)
-        writer.plain(2, self.from)
+        writer.unlessEmpty(4, self.author)
+        writer.plain(3, self.newValue)
+        writer.plain(2, self.oldValue)
         writer.plain(1, self.field)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.field = try reader.plain(1)
-        self.from = try reader.plain(2)
-        self.to = try reader.plain(3)
-        self.author = try reader.plain(4)
-        self.authorName = try reader.plain(5)
+        self.oldValue = try reader.plain(2)
+        self.newValue = try reader.plain(3)
+        if let value: Author = try reader.optional(4) { self.author = value }
         self.createdAtMs = try reader.plain(6)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "field", 2: "from", 3: "to", 4: "author", 5: "author_name", 6: "created_at"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "field", 2: "old_value", 3: "new_value", 4: "author", 6: "created_at"] }
 }
 
 /// A note about a customer. Only staff can read it.
@@ -234,10 +230,8 @@ public struct CustomerNote: Hashable, Sendable, CallMessage {
     public var number: UInt64 = 0
     /// The text.
     public var text: String = ""
-    /// The author's user name.
-    public var author: String = ""
-    /// The author's display name.
-    public var authorName: String = ""
+    /// The user who wrote the note.
+    public var author: Author = .init()
     /// The time at which the note was written.
     package var createdAtMs: Int64 = 0
 
@@ -245,8 +239,7 @@ public struct CustomerNote: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(5, self.createdAtMs)
-        writer.plain(4, self.authorName)
-        writer.plain(3, self.author)
+        writer.unlessEmpty(3, self.author)
         writer.plain(2, self.text)
         writer.plain(1, self.number)
     }
@@ -254,12 +247,11 @@ public struct CustomerNote: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.number = try reader.plain(1)
         self.text = try reader.plain(2)
-        self.author = try reader.plain(3)
-        self.authorName = try reader.plain(4)
+        if let value: Author = try reader.optional(3) { self.author = value }
         self.createdAtMs = try reader.plain(5)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "text", 3: "author", 4: "author_name", 5: "created_at"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "text", 3: "author", 5: "created_at"] }
 }
 
 /// The record of another customer who was merged into a profile.
@@ -270,10 +262,8 @@ public struct CustomerMerge: Hashable, Sendable, CallMessage {
     public var name: String = ""
     /// The identities that the merge added, and that undoing it removes.
     public var identities: [String] = []
-    /// The user name of the person who merged.
-    public var author: String = ""
-    /// That person's display name.
-    public var authorName: String = ""
+    /// The user who merged.
+    public var author: Author = .init()
     /// The time of the merge.
     package var createdAtMs: Int64 = 0
 
@@ -281,8 +271,7 @@ public struct CustomerMerge: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(6, self.createdAtMs)
-        writer.plain(5, self.authorName)
-        writer.plain(4, self.author)
+        writer.unlessEmpty(4, self.author)
         writer.repeated(3, self.identities)
         writer.plain(2, self.name)
         writer.plain(1, self.number)
@@ -292,12 +281,11 @@ public struct CustomerMerge: Hashable, Sendable, CallMessage {
         self.number = try reader.plain(1)
         self.name = try reader.plain(2)
         self.identities = try reader.repeated(3)
-        self.author = try reader.plain(4)
-        self.authorName = try reader.plain(5)
+        if let value: Author = try reader.optional(4) { self.author = value }
         self.createdAtMs = try reader.plain(6)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "name", 3: "identities", 4: "author", 5: "author_name", 6: "created_at"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "name", 3: "identities", 4: "author", 6: "created_at"] }
 }
 
 /// Selects a customer and a page of their cases.
@@ -432,8 +420,8 @@ public struct ListCustomersRequest: Hashable, Sendable, CallMessage {
     public var pageSize: UInt32 = 0
     /// The `next_page_token` of the previous page.
     public var pageToken: String = ""
-    /// If set, lists only the profiles that were created or changed at or after this time, the oldest
-    /// change first. It does not go with a search.
+    /// If set, lists the profiles that were created or changed at or after this time, and then the
+    /// customers without a profile whose cases were. It does not go with a search.
     package var updatedSinceMs: Int64 = 0
 
     public init() {}
@@ -456,7 +444,7 @@ public struct ListCustomersRequest: Hashable, Sendable, CallMessage {
 }
 
 /// A page of customers. A customer whose new case arrives between two calls moves to the first page.
-/// With `updated_since`, a profile that changes between two calls comes again on the last page.
+/// With `updated_since`, a customer may be on several pages, and a page before the last may be empty.
 public struct ListCustomersResponse: Hashable, Sendable, CallMessage {
     /// The customers, without notes, merges and history. A page before the last may have fewer than
     /// were asked for.
@@ -484,7 +472,8 @@ public struct ListCustomersResponse: Hashable, Sendable, CallMessage {
 public struct UpdateCustomerRequest: Hashable, Sendable, CallMessage {
     /// Makes retries safe: the same request with the same key takes effect once.
     public var idempotencyKey: String = ""
-    /// The customer: an ID, an email address, a phone number, or the ID of one of their cases.
+    /// The customer: an ID, an email address, a phone number, or the ID of one of their cases. Leave it
+    /// out to change the profile that has the `external_id`. If there is none, the call gets `not-found`.
     public var customer: String = ""
     /// The `Customer.version` that the caller last read. If the profile has another one now, the call
     /// fails with `stale-version`. Leave it out to skip the check.
@@ -505,7 +494,8 @@ public struct UpdateCustomerRequest: Hashable, Sendable, CallMessage {
     /// The number of a note to remove. To edit a note, remove it and add the new text.
     public var removeNote: UInt64 = 0
     /// The customer's ID in another system. One that another profile has is refused with the kind
-    /// `other-customer`.
+    /// `other-customer`. So is replacing or clearing the present one, unless `customer` is the profile's
+    /// present ID: a merge may have made two of your contacts one customer.
     public var externalID: String?
 
     public init() {}
@@ -599,10 +589,13 @@ public struct CustomerReceipt: Hashable, Sendable, CallMessage {
     public var id: String = ""
     /// The profile's version after the change.
     public var version: UInt64 = 0
+    /// True if the profile was already as the call asked for. It then has no new version or event.
+    public var unchanged: Bool = false
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.unchanged)
         writer.plain(2, self.version)
         writer.plain(1, self.id)
     }
@@ -610,9 +603,10 @@ public struct CustomerReceipt: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.id = try reader.plain(1)
         self.version = try reader.plain(2)
+        self.unchanged = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "unchanged"] }
 }
 
 /// Selects a page of a customer's export.

@@ -998,21 +998,18 @@ field Customer 443 case_count uint64 optional nullable
 field Customer 444 last_contact_at time nullable
 field Customer 445 is_unverified bool
 field CustomerEvent 1 field string required
-field CustomerEvent 2 from string nullable
-field CustomerEvent 3 to string nullable
-field CustomerEvent 4 author string nullable
-field CustomerEvent 5 author_name string nullable
+field CustomerEvent 2 old_value string nullable
+field CustomerEvent 3 new_value string nullable
+field CustomerEvent 4 author Author required
 field CustomerEvent 6 created_at time
 field CustomerNote 1 number uint64
 field CustomerNote 2 text string required
-field CustomerNote 3 author string nullable
-field CustomerNote 4 author_name string nullable
+field CustomerNote 3 author Author required
 field CustomerNote 5 created_at time
 field CustomerMerge 1 number uint64
 field CustomerMerge 2 name string nullable
 field CustomerMerge 3 identities string list
-field CustomerMerge 4 author string nullable
-field CustomerMerge 5 author_name string nullable
+field CustomerMerge 4 author Author required
 field CustomerMerge 6 created_at time
 field GetCustomerRequest 1 customer string nullable
 field GetCustomerRequest 2 page_size uint32
@@ -1037,7 +1034,7 @@ field ListCustomersRequest 440 updated_since time nullable
 field ListCustomersResponse 1 customers Customer list
 field ListCustomersResponse 2 next_page_token string nullable
 field UpdateCustomerRequest 1 idempotency_key string nullable
-field UpdateCustomerRequest 2 customer string required
+field UpdateCustomerRequest 2 customer string nullable
 field UpdateCustomerRequest 3 expected_version uint64 optional nullable
 field UpdateCustomerRequest 4 name string optional nullable cleared-by-null
 field UpdateCustomerRequest 5 company string optional nullable cleared-by-null
@@ -1055,6 +1052,7 @@ field UndoCustomerMergeRequest 2 customer string required
 field UndoCustomerMergeRequest 3 number uint64
 field CustomerReceipt 1 id string required
 field CustomerReceipt 2 version uint64
+field CustomerReceipt 3 unchanged bool
 field ExportCustomerRequest 1 customer string required
 field ExportCustomerRequest 2 page_token string nullable
 field ExportCustomerRequest 3 page_size uint32

@@ -2315,6 +2315,9 @@ package struct FieldUpdate: Hashable, Sendable, ProtoMessage {
     package var fields: [NamedValue]
     /// Only staff and integrations may change the external ID.
     package var externalID: String?
+    /// The names of those `fields` whose values the directory does not allow, each with the reason. The
+    /// shard refuses such a value unless the case has it already, from a definition that has changed.
+    package var disallowed: [NamedValue]
 
     package init(
         title: String? = nil,
@@ -2323,7 +2326,8 @@ package struct FieldUpdate: Hashable, Sendable, ProtoMessage {
         requesterPhone: String? = nil,
         priority: Priority? = nil,
         fields: [NamedValue] = [],
-        externalID: String? = nil
+        externalID: String? = nil,
+        disallowed: [NamedValue] = []
     ) {
         self.title = title
         self.requesterName = requesterName
@@ -2332,9 +2336,11 @@ package struct FieldUpdate: Hashable, Sendable, ProtoMessage {
         self.priority = priority
         self.fields = fields
         self.externalID = externalID
+        self.disallowed = disallowed
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(441, self.disallowed)
         writer.optional(440, self.externalID)
         writer.repeated(6, self.fields)
         writer.optional(5, self.priority)
@@ -2352,6 +2358,7 @@ package struct FieldUpdate: Hashable, Sendable, ProtoMessage {
         self.priority = try reader.optional(5)
         self.fields = try reader.repeated(6)
         self.externalID = try reader.optional(440)
+        self.disallowed = try reader.repeated(441)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
@@ -2362,6 +2369,7 @@ package struct FieldUpdate: Hashable, Sendable, ProtoMessage {
         guard left.priority == right.priority else { return false }
         guard left.fields == right.fields else { return false }
         guard left.externalID.hasSameBytes(as: right.externalID) else { return false }
+        guard left.disallowed == right.disallowed else { return false }
         return true
     }
 }

@@ -627,16 +627,21 @@ package struct ProfileChange: Hashable, Sendable, ProtoMessage {
 package struct ProfileReceipt: Hashable, Sendable, ProtoMessage {
     package var id: CaseID
     package var version: UInt64
+    /// True if the profile was as the command asked for, so that nothing was written.
+    package var unchanged: Bool
 
     package init(
         id: CaseID,
-        version: UInt64 = 0
+        version: UInt64 = 0,
+        unchanged: Bool = false
     ) {
         self.id = id
         self.version = version
+        self.unchanged = unchanged
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.unchanged)
         writer.plain(2, self.version)
         writer.plain(1, self.id)
     }
@@ -644,5 +649,6 @@ package struct ProfileReceipt: Hashable, Sendable, ProtoMessage {
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.id = try reader.plain(1)
         self.version = try reader.plain(2)
+        self.unchanged = try reader.plain(3)
     }
 }

@@ -234,6 +234,11 @@ extension CommandContext {
         compare(FieldName.externalID, record.externalID, update.externalID)
         for field in update.fields {
             let old = record.fields.first { $0.name.hasSameBytes(as: field.name) }?.value ?? ""
+            if !field.value.hasSameBytes(as: old),
+                let fault = update.disallowed.first(where: { $0.name.hasSameBytes(as: field.name) })
+            {
+                throw .invalid(field: "fields.\(field.name)", reason: fault.value)
+            }
             compare(FieldName.custom(field.name), old, field.value)
         }
         return events

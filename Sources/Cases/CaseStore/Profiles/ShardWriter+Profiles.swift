@@ -45,7 +45,9 @@ extension ShardWriter {
         ) {
         case .failure(let refusal): return .refused(refusal)
         case .success(let profile) where profile.version == before.version:
-            return .profile(ProfileReceipt(id: profile.id, version: profile.version))
+            var receipt = ProfileReceipt(id: profile.id, version: profile.version)
+            receipt.unchanged = true
+            return .profile(receipt)
         case .success(let profile):
             try profiles.save(profile, over: old)
             var row = ProfileFeedRow(id: profile.id, version: profile.version, by: command.by)

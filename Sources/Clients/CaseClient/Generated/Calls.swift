@@ -971,12 +971,12 @@ extension CaseClient {
 
         /// Lists customers with or without a profile, by their newest case that the caller may see, newest
         /// first. A profile without such a case stands at the time of its creation. A reviewer gets only the
-        /// customers of their teams' cases. With `updated_since` it lists the profiles that have changed.
+        /// customers of their teams' cases. With `updated_since` it lists those who may have changed.
         /// - Parameters:
         ///   - query: If set, lists only the customers that match as in `Search`, unverified ones too. A search has
         ///     one page.
-        ///   - updatedSince: If set, lists only the profiles that were created or changed at or after this time, the oldest
-        ///     change first. It does not go with a search.
+        ///   - updatedSince: If set, lists the profiles that were created or changed at or after this time, and then the
+        ///     customers without a profile whose cases were. It does not go with a search.
         ///   - pageSize: The number of customers, from 1 to 100. The default is 50.
         ///   - pageToken: The `next_page_token` of the previous page.
         ///   - options: The deadline and token of this call.

@@ -393,8 +393,8 @@ extension CustomerMerge {
 }
 
 extension ListCustomersRequest {
-    /// If set, lists only the profiles that were created or changed at or after this time, the oldest
-    /// change first. It does not go with a search.
+    /// If set, lists the profiles that were created or changed at or after this time, and then the
+    /// customers without a profile whose cases were. It does not go with a search.
     public var updatedSince: Date? {
         get { Date?(milliseconds: updatedSinceMs) }
         set { updatedSinceMs = newValue.milliseconds }

@@ -170,7 +170,7 @@ extension CustomerNote {
     /// The note with its author, and then `edit`.
     func html(_ edit: HTML? = nil) -> HTML {
         let author: HTML =
-            "<small>\(authorName.isEmpty ? self.author : authorName) · \(Frame.time(createdAtMs, .short))</small>"
+            "<small>\(self.author.name.isEmpty ? self.author.id : self.author.name) · \(Frame.time(createdAtMs, .short))</small>"
         return #"<div class="remark"><p>\#(text)</p>\#(author)\#(edit)</div>"#
     }
 }

@@ -169,7 +169,7 @@ struct ProfilePage {
             let undo = forms.undoButton(merge)
             let identities = merge.identities.map { t.words(forIdentity: $0).text }
             let words = ([merge.name] + identities).filter { !$0.isEmpty }.joined(separator: " · ")
-            let author = merge.authorName.isEmpty ? merge.author : merge.authorName
+            let author = merge.author.name.isEmpty ? merge.author.id : merge.author.name
             return """
                 <form class="row" method="post" action="\(undo.action)" data-live>\(undo.fields)<p>\(words)<br>\
                 <small>\(author) · \(Frame.time(merge.createdAtMs, .short))</small></p><button class="push">\(undo.label)</button></form>
@@ -182,7 +182,7 @@ struct ProfilePage {
     private var history: HTML? {
         guard !customer.history.isEmpty else { return nil }
         let items = customer.history.reversed().map { line -> HTML in
-            let author = line.authorName.isEmpty ? line.author : line.authorName
+            let author = line.author.name.isEmpty ? line.author.id : line.author.name
             return
                 "<li>\(t.words(for: line))<br><small>\(author) · \(Frame.time(line.createdAtMs))</small></li>"
         }

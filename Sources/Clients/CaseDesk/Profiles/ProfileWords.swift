@@ -24,10 +24,11 @@ extension Language {
 
     /// Words a line of a profile's history.
     func words(for line: CustomerEvent) -> String {
-        let (from, to) = (value(line.from, of: line), value(line.to, of: line))
-        let isRemoval = line.to.isEmpty
+        let (from, to) = (value(line.oldValue, of: line), value(line.newValue, of: line))
+        let isRemoval = line.newValue.isEmpty
         func changed(_ label: String) -> String {
-            line.from.isEmpty ? "\(label): \(to)" : "\(label): \(from) → \(isRemoval ? "–" : to)"
+            line.oldValue.isEmpty
+                ? "\(label): \(to)" : "\(label): \(from) → \(isRemoval ? "–" : to)"
         }
         switch ProfileEvent.Subject(rawValue: line.field) {
         case .profile: return self("Profile created")
@@ -38,7 +39,7 @@ extension Language {
         case .identity: return isRemoval ? self("Removed \(from)") : self("Added \(to)")
         case .merge: return isRemoval ? self("Separated from \(from)") : self("Merged with \(to)")
         case .note where isRemoval: return self("Note deleted")
-        case .note: return line.from.isEmpty ? self("Note added") : self("Note edited")
+        case .note: return line.oldValue.isEmpty ? self("Note added") : self("Note edited")
         case nil: return changed(line.field)
         }
     }

@@ -100,7 +100,8 @@ extension ProfileWrite {
     func run() async throws {
         try await Session.run(global, key: keyOption.idempotencyKey) { session in
             let receipt = try await write(session)
-            try session.show(receipt.json, "\(receipt.id)  version \(receipt.version)\n")
+            let line = "\(receipt.id)  version \(receipt.version)"
+            try session.show(receipt.json, line + (receipt.unchanged ? "  unchanged\n" : "\n"))
         }
     }
 }

@@ -195,7 +195,7 @@ extension Customer {
         for note in notes {
             lines.add(
                 "note \(note.number)",
-                "\(note.text) (\(note.author), \(Times.text(note.createdAtMs)))"
+                "\(note.text) (\(note.author.id), \(Times.text(note.createdAtMs)))"
             )
         }
         for merge in merges {
@@ -204,13 +204,15 @@ extension Customer {
             )
             lines.add(
                 "merge \(merge.number)",
-                "\(who) (\(merge.author), \(Times.text(merge.createdAtMs)))"
+                "\(who) (\(merge.author.id), \(Times.text(merge.createdAtMs)))"
             )
         }
         for line in history {
-            let values = [line.from, line.to].map { $0.isEmpty ? "-" : $0 }.joined(separator: " → ")
+            let values = [line.oldValue, line.newValue].map { $0.isEmpty ? "-" : $0 }.joined(
+                separator: " → "
+            )
             let change = line.field == "profile" ? "created" : "\(line.field) \(values)"
-            lines.add("history", "\(change) (\(line.author), \(Times.text(line.createdAtMs)))")
+            lines.add("history", "\(change) (\(line.author.id), \(Times.text(line.createdAtMs)))")
         }
         return lines.text
     }

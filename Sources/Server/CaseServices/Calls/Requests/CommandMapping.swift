@@ -76,6 +76,15 @@ extension CreateRequest {
         let name = requester.name
         let address = try requester.email.emailAddress("requester.email")
         let phone = requester.phone.number(directory)
+        // Staff may note an extension, but a program's faulty number would join no customer's cases.
+        if actor.role == .integration, !phone.isEmpty,
+            PhoneNumber.normalized(phone, countryCode: directory.countryCode) == nil
+        {
+            throw RequestError(
+                "requester.phone",
+                "is no phone number with a country code, such as +46701234567"
+            )
+        }
         if actor.role == .requester {
             let known = directory.details(of: actor.id)
             // Anybody can prove an address of their own, and must not make us write to another.
@@ -245,14 +254,16 @@ extension SatisfactionRating {
 
 extension UpdateAction {
     func action(_ directory: some DirectoryLookup) throws(RequestError) -> CaseAction {
+        let checked = try fields.examined("update.fields", against: directory)
         var update = FieldUpdate(
             title: title,
             requesterName: requesterName,
             requesterEmail: try requesterEmail?.emailAddress("update.requester_email"),
             requesterPhone: requesterPhone?.number(directory),
             priority: priority,
-            fields: try fields.checked("update.fields", against: directory)
+            fields: checked.pairs
         )
+        update.disallowed = checked.disallowed
         update.externalID = externalID
         return .update(update)
     }
@@ -288,12 +299,27 @@ extension [NamedValue] {
         _ field: String,
         against directory: some DirectoryLookup
     ) throws(RequestError) -> [NamedValue] {
+        let (pairs, disallowed) = try examined(field, against: directory)
+        if let first = disallowed.first {
+            throw RequestError("\(field).\(first.name)", first.value)
+        }
+        return pairs
+    }
+
+    /// Like `checked(_:against:)`, but returns the faults that a removed field or choice may explain.
+    /// See `FieldUpdate.disallowed`.
+    fileprivate func examined(
+        _ field: String,
+        against directory: some DirectoryLookup
+    ) throws(RequestError) -> (pairs: [NamedValue], disallowed: [NamedValue]) {
         var pairs = try checked(field)
+        var disallowed: [NamedValue] = []
         for (position, pair) in enumerated() {
             guard let definition = directory.customField(named: pair.name) else {
                 // An empty value clears what a removed definition has left on a case.
                 if pair.value.isEmpty { continue }
-                throw RequestError("\(field).\(pair.name)", "there is no custom field of this name")
+                disallowed.append(NamedValue(pair.name, "there is no custom field of this name"))
+                continue
             }
             guard let value = definition.value(from: pair.value) else {
                 let taken =
@@ -302,11 +328,16 @@ extension [NamedValue] {
                     case .date: "a day such as 2030-01-31"
                     default: "one of: \(definition.choices.joined(separator: ", "))"
                     }
-                throw RequestError("\(field).\(pair.name)", "takes \(taken)")
+                guard definition.kind == .choice else {
+                    throw RequestError("\(field).\(pair.name)", "takes \(taken)")
+                }
+                let reason = "takes \(taken.prefix(CaseLimits.titleBytesMax))"
+                disallowed.append(NamedValue(pair.name, reason))
+                continue
             }
             pairs[position].value = value
         }
-        return pairs
+        return (pairs, disallowed)
     }
 }
 

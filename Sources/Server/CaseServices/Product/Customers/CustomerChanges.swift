@@ -20,7 +20,7 @@ extension CustomerService {
         change.externalID = request.externalID
         try Result { () throws(CaseRefusal) in try change.check() }.refusalAsError.get()
         let receipt = try await once(request, CustomersMethods.update.path, by: actor) {
-            let known = try await customer(request.customer, "customer", by: actor)
+            let known = try await customer(changedBy: request, by: actor)
             change.addIdentities = try identities(
                 request.addIdentities,
                 "add_identities",
@@ -31,8 +31,9 @@ extension CustomerService {
                 "remove_identities",
                 of: known
             )
-            for identity in change.addIdentities where !known.identities.contains(identity) {
-                try await requireFree(identity, for: known)
+            for (position, identity) in change.addIdentities.enumerated()
+            where !known.identities.contains(identity) {
+                try await requireFree(identity, "add_identities[\(position)]", for: known)
             }
             try await requireFree(externalID: request.externalID ?? "", for: known)
             var command = command(.change(change), on: known, by: actor)
@@ -195,27 +196,60 @@ extension CustomerService {
         return known
     }
 
+    /// Reads the customer whom an update names. Refuses to replace their external ID unawares: after a
+    /// merge, two contacts of a CRM would overwrite each other at every run.
+    private func customer(
+        changedBy request: UpdateCustomerRequest,
+        by actor: Actor
+    ) async throws -> KnownCustomer {
+        let known: KnownCustomer
+        if request.customer.isEmpty, let externalID = request.externalID, !externalID.isEmpty {
+            known = try await context.customer(of: context.identity(withExternalID: externalID))
+            guard known.profile != nil else { throw WireError.noCustomer("external_id") }
+        } else {
+            known = try await customer(request.customer, "customer", by: actor)
+        }
+        guard let profile = known.profile, !profile.details.externalID.isEmpty,
+            let given = request.externalID, given != profile.details.externalID,
+            KnownCustomer.profileID(in: request.customer) != profile.id
+        else { return known }
+        throw WireError(
+            code: WireError.Code.alreadyExists,
+            kind: .otherCustomer,
+            field: "external_id",
+            message:
+                "external_id: the customer \(known.id) has another one, as after a merge, so nothing was changed. To replace it, name the customer by that ID"
+        )
+    }
+
     private func identities(
         _ texts: [String],
         _ field: String,
         of known: KnownCustomer
     ) throws(WireError) -> [UserID] {
-        try texts.map { text throws(WireError) in
+        try texts.enumerated().map { position, text throws(WireError) in
             // A requester who has left the directory can still be removed.
             if known.identities.contains(UserID(text)) { return UserID(text) }
             guard let identity = context.identity(typed: text) else {
-                throw .invalid(field, "is no email address or phone number")
+                throw .invalid(
+                    "\(field)[\(position)]",
+                    "is no email address, or phone number with a country code such as +46701234567"
+                )
             }
             return identity
         }
     }
 
     /// Throws if the identity is the help desk's own, or another profile's.
-    private func requireFree(_ identity: UserID, for known: KnownCustomer) async throws {
+    private func requireFree(
+        _ identity: UserID,
+        _ field: String,
+        for known: KnownCustomer
+    ) async throws {
         if let address = ContactURI.address(in: identity.rawValue),
             context.system.machine.state.isOwn(address: address)
         {
-            throw WireError.invalid("add_identities", "is an address of the help desk")
+            throw WireError.invalid(field, "is an address of the help desk")
         }
         guard let holder = try await context.profiles(of: [identity]).first,
             holder.id != known.profile?.id
@@ -227,7 +261,7 @@ extension CustomerService {
         throw WireError(
             code: WireError.Code.alreadyExists,
             kind: .otherCustomer,
-            field: "add_identities",
+            field: field,
             message:
                 "belongs to the customer \(KnownCustomer.id(of: holder.id)): merge the two instead"
         )
@@ -274,6 +308,7 @@ extension CustomerService {
         case .success(let receipt):
             return .with {
                 ($0.id, $0.version) = (KnownCustomer.id(of: receipt.id), receipt.version)
+                $0.unchanged = receipt.unchanged
             }
         case .failure(.notFound): throw WireError.noCustomer()
         case .failure(.staleVersion(let current)):

@@ -69,7 +69,11 @@ extension CustomerService {
         return response
     }
 
-    /// Lists the profiles in the order of their last changes. One that was merged away is left out.
+    /// The two parts of a list with `updated_since`. A page token holds the part, a time and an ID.
+    private enum Part: UInt64 { case profiles, cases }
+
+    /// Lists the profiles in the order of their last changes, and then the customers without a profile
+    /// in the order of their cases' changes. A profile that was merged away is left out.
     private func updated(
         _ request: ListCustomersRequest,
         _ paging: Paging,
@@ -79,23 +83,46 @@ extension CustomerService {
         guard request.query.isEmpty else {
             throw WireError.invalid("updated_since", "does not go with a search")
         }
-        let after: [Int64] =
-            try paging.numbers(2)?.map { Int64($0) } ?? [request.updatedSinceMs, -1]
-        let query = ListUpdatedProfiles(
-            afterTime: after[0],
-            afterID: after[1],
-            limit: paging.size + 1
-        )
-        let all: [ProfileRecord] = try await context.queryAll(query).joined()
-            .sorted { ($0.updatedAt, $0.id) < ($1.updatedAt, $1.id) }
-        let page = Array(all.prefix(paging.size))
-        let others = try await context.profiles(of: page.flatMap(\.identities))
-        let identities = page.compactMap { $0.ownIdentities(among: others).first }
+        let token = try paging.numbers(3)
+        guard let part = Part(rawValue: token?[0] ?? 0) else { throw Paging.badToken }
+        let after: [Int64]? = token.map { [Int64($0[1]), Int64($0[2])] }
         var response = ListCustomersResponse()
-        response.customers = try await rows(of: identities, by: actor).map(\.listed)
-        if all.count > page.count, let last = page.last {
-            let time = UInt64(clamping: last.updatedAt.rawValue)
-            response.nextPageToken = paging.token(afterNumbers: time, last.id.rawValue)
+        func continueAfter(_ part: Part, _ time: Int64, _ id: UInt64) {
+            response.nextPageToken = paging.token(
+                afterNumbers: part.rawValue,
+                UInt64(clamping: time),
+                id
+            )
+        }
+        if part == .profiles {
+            let query = ListUpdatedProfiles(
+                afterTime: after?[0] ?? request.updatedSinceMs,
+                afterID: after?[1] ?? -1,
+                limit: paging.size
+            )
+            let all: [ProfileRecord] = try await context.queryAll(query).joined()
+                .sorted { ($0.updatedAt, $0.id) < ($1.updatedAt, $1.id) }
+            let page = Array(all.prefix(paging.size))
+            let others = try await context.profiles(of: page.flatMap(\.identities))
+            let identities = page.compactMap { $0.ownIdentities(among: others).first }
+            response.customers = try await rows(of: identities, by: actor).map(\.listed)
+            if page.count == paging.size, let last = page.last {
+                continueAfter(.profiles, last.updatedAt.rawValue, last.id.rawValue)
+                return response
+            }
+        }
+        let room = paging.size - response.customers.count
+        var query = CaseQuery(scope: actor, sort: .updated, limit: room)
+        query.updatedSince = Timestamp(rawValue: request.updatedSinceMs)
+        if part == .cases, let after { query.after = CaseSortKey(after) }
+        let pages = try await context.queryAll(ListCases(query))
+        let cases = ListService.merge(pages, query.sort, limit: room)
+        let found = try await rows(of: cases.records.map(\.requester.identity), by: actor)
+        response.customers += found.map(\.listed).filter {
+            KnownCustomer.profileID(in: $0.id) == nil
+        }
+        if let next = cases.next {
+            continueAfter(.cases, next.parts[0], UInt64(clamping: next.parts[1]))
         }
         return response
     }

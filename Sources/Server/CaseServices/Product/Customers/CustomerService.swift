@@ -57,11 +57,7 @@ struct CustomerService: Sendable {
         guard request.customer.isEmpty else {
             throw WireError.invalid("external_id", "does not go with customer")
         }
-        let holders = try await context.holders(ofExternalID: request.externalID)
-        guard let holder = holders.first(where: { !$0.isMerged }) ?? holders.first else {
-            throw WireError.noCustomer("external_id")
-        }
-        return holder.identity
+        return try await context.identity(withExternalID: request.externalID)
     }
 
     /// Whether the caller can tell this customer from somebody who has never been in touch.
@@ -155,25 +151,29 @@ extension Customer {
         )
         externalID = profile.details.externalID
         (createdAtMs, updatedAtMs) = (profile.id.madeAt.rawValue, profile.updatedAt.rawValue)
-        func title(_ id: UserID) -> String { state.user(id)?.title ?? id.rawValue }
+        func author(_ id: UserID) -> Author {
+            let user = state.user(id)
+            var author = Author()
+            author.type = user?.role == .integration ? .integration : .agent
+            (author.id, author.name) = (id.rawValue, user?.title ?? id.rawValue)
+            return author
+        }
         notes = profile.notes.map { note in
             .with {
                 ($0.number, $0.text, $0.createdAtMs) = (note.number, note.text, note.at.rawValue)
-                ($0.author, $0.authorName) = (note.by.rawValue, title(note.by))
+                $0.author = author(note.by)
             }
         }
         history = profile.history.map { line in
             CustomerEvent.with {
-                ($0.field, $0.from, $0.to) = (line.field, line.from, line.to)
-                ($0.author, $0.authorName, $0.createdAtMs) = (
-                    line.by.rawValue, title(line.by), line.at.rawValue
-                )
+                ($0.field, $0.oldValue, $0.newValue) = (line.field, line.from, line.to)
+                ($0.author, $0.createdAtMs) = (author(line.by), line.at.rawValue)
             }
         }
         merges = profile.merges.map { merge in
             .with {
                 ($0.number, $0.name, $0.createdAtMs) = (merge.number, merge.name, merge.at.rawValue)
-                ($0.author, $0.authorName) = (merge.by.rawValue, title(merge.by))
+                $0.author = author(merge.by)
                 $0.identities = merge.identities.map(\.rawValue)
             }
         }

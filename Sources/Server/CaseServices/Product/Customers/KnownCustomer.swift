@@ -112,6 +112,15 @@ extension ServiceContext {
         }
     }
 
+    /// Returns an identity of the profile with this external ID, or of the one that took it in.
+    func identity(withExternalID id: String) async throws -> UserID {
+        let found = try await holders(ofExternalID: id)
+        guard let holder = found.first(where: { !$0.isMerged }) ?? found.first else {
+            throw WireError.noCustomer("external_id")
+        }
+        return holder.identity
+    }
+
     private func read(
         _ identities: [UserID],
         _ cases: CaseQuery?

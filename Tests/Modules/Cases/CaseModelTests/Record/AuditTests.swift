@@ -74,6 +74,8 @@ import Testing
             ("action", { $0.action = .resume }),
             ("isByLink", { $0.isByLink = true }),
             ("via", { $0.via = UserID("crm") }),
+            ("erasedExternalID", { $0.erasedExternalID = "o-1" }),
+            ("isMacro", { $0.isMacro = true }),
             ("firstEntry", { $0.firstEntry += 1 }),
             ("entryCount", { $0.entryCount += 1 }),
             ("publicEntryCount", { $0.publicEntryCount += 1 }),

@@ -129,7 +129,9 @@ import Testing
             ($0.customer, $0.removeIdentities) = ("ann@example.com", ["bo@example.com"])
         }
         func history() async throws -> [String] {
-            try await get(node, "ann@example.com", sam).customer.history.map { $0.from + $0.to }
+            try await get(node, "ann@example.com", sam).customer.history.map {
+                $0.oldValue + $0.newValue
+            }
         }
         #expect(try await history() == ["", "mailto:bo@example.com", "mailto:bo@example.com"])
         try await node.call(CustomersMethods.erase, token: sam) { $0.customer = "bo@example.com" }
