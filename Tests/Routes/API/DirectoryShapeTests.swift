@@ -206,6 +206,17 @@ import Testing
         }
     }
 
+    @Test func theAuditLogNamesValuesAsEntriesDo() async throws {
+        try await withNode { node in
+            for title in ["Day", "Night"] {
+                let team: JSON = ["name": "t", "display_name": .string(title)]
+                try await node.call("Directory/PutTeam", ["team": team])
+            }
+            let change = try await node.call("Directory/ListAuditLog")["events"][0]["fields"][0]
+            check(change.pick("old_value", "new_value"), is: ["Day", "Night"])
+        }
+    }
+
     @Test func aRemovalBetweenTwoPagesSkipsNothingAndANameFindsOneItem() async throws {
         try await withNode { node in
             for name in ["a", "ab", "b"] { try await node.ctl("team add \(name)") }

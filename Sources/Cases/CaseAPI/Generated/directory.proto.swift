@@ -670,25 +670,25 @@ public struct FieldChange: Hashable, Sendable, CallMessage {
     /// The name of the field or setting.
     public var name: String = ""
     /// The old value. Null if there was none.
-    public var before: String = ""
+    public var oldValue: String = ""
     /// The new value. Null if there is none.
-    public var after: String = ""
+    public var newValue: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(3, self.after)
-        writer.plain(2, self.before)
+        writer.plain(3, self.newValue)
+        writer.plain(2, self.oldValue)
         writer.plain(1, self.name)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.name = try reader.plain(1)
-        self.before = try reader.plain(2)
-        self.after = try reader.plain(3)
+        self.oldValue = try reader.plain(2)
+        self.newValue = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "before", 3: "after"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "old_value", 3: "new_value"] }
 }
 
 /// Has no fields.

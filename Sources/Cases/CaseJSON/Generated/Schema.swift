@@ -714,8 +714,8 @@ field AuditEvent 75 added bool
 field AuditEvent 76 display_name string nullable
 field AuditEvent 77 token Token optional nullable
 field FieldChange 1 name string required
-field FieldChange 2 before string nullable
-field FieldChange 3 after string nullable
+field FieldChange 2 old_value string nullable
+field FieldChange 3 new_value string nullable
 field VerifyAuditLogResponse 1 count uint64
 field VerifyAuditLogResponse 2 head hex nullable
 field VerifyAuditLogResponse 3 broken uint64 nullable

@@ -85,7 +85,7 @@ extension AuditEvent {
 
     fileprivate var summary: String {
         func shown(_ value: String) -> String { value.isEmpty ? "(none)" : value }
-        return fields.map { "\($0.name): \(shown($0.before)) -> \(shown($0.after))" }
+        return fields.map { "\($0.name): \(shown($0.oldValue)) -> \(shown($0.newValue))" }
             .joined(separator: "; ")
     }
 }

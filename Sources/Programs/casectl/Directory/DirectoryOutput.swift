@@ -78,7 +78,7 @@ extension Session {
             text += "\(name): \(old.title) \(shown(old)) -> \(shown(new))\n"
         }
         let changed = changes.map { old, new in
-            ["field": old.name, "before": old.value, "after": new.value] as JSONValue
+            ["field": old.name, "old_value": old.value, "new_value": new.value] as JSONValue
         }
         try show(
             ["directory_version": version, "changed": changed],

@@ -155,8 +155,8 @@ extension AuditEvent {
                 guard old[name] != new[name] else { return nil }
                 return .with {
                     $0.name = name
-                    $0.before = old[name] ?? ""
-                    $0.after = new[name] ?? ""
+                    $0.oldValue = old[name] ?? ""
+                    $0.newValue = new[name] ?? ""
                 }
             }
         } catch {

@@ -118,10 +118,10 @@ struct AuditPages: SectionPages {
             let label: HTML =
                 found.map { "\($0.text)" } ?? #"<code translate="no">\#(field.name)</code>"#
             let before: HTML? =
-                change.added || control.words(for: field.before, t).isEmpty
-                ? nil : "<del>\(control.summary(of: field.before, t))</del> "
+                change.added || control.words(for: field.oldValue, t).isEmpty
+                ? nil : "<del>\(control.summary(of: field.oldValue, t))</del> "
             return
-                #"<div><dt>\#(label)</dt> <dd translate="no">\#(before)<ins>\#(control.summary(of: field.after, t))</ins></dd></div>"#
+                #"<div><dt>\#(label)</dt> <dd translate="no">\#(before)<ins>\#(control.summary(of: field.newValue, t))</ins></dd></div>"#
         }
         return lines.isEmpty ? nil : "<dl>\(lines)</dl>"
     }

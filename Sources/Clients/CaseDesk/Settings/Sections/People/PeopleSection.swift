@@ -189,7 +189,7 @@ struct PeoplePages: AccountPages {
         if said.change.added { return t.markup("\(who) added \(what).") }
         if said.change.removed { return t.markup("\(who) removed \(what).") }
         return switch said.field {
-        case "admin" where said.change.fields[0].after.isEmpty:
+        case "admin" where said.change.fields[0].newValue.isEmpty:
             t.markup("\(who) took the admin permission from \(what).")
         case "admin": t.markup("\(who) gave \(what) the admin permission.")
         case "role": t.markup("\(who) changed the role of \(what).")

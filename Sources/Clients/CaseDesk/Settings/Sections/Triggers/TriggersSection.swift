@@ -57,7 +57,7 @@ struct TriggerPages: EntryPages {
         if said.change.added { return t.markup("\(who) added the trigger \(what).") }
         if said.change.removed { return t.markup("\(who) removed the trigger \(what).") }
         return switch said.field {
-        case "disabled" where said.change.fields[0].after.isEmpty:
+        case "disabled" where said.change.fields[0].newValue.isEmpty:
             t.markup("\(who) turned on the trigger \(what).")
         case "disabled": t.markup("\(who) turned off the trigger \(what).")
         case "position": t.markup("\(who) moved the trigger \(what).")
