@@ -121,7 +121,7 @@ import Testing
             )
             check(
                 try await shown("card_lost").pick("title", "text", "questions"),
-                is: ["Card lost?", "", ["\"Lost\" it", "It is gone"]]
+                is: ["Card lost?", .null, ["\"Lost\" it", "It is gone"]]
             )
             check(
                 try await shown("fees").pick("public", "text", "questions"),
