@@ -58,7 +58,7 @@ import Testing
             let offer = try require(history.map { $0["articles"] }.first { $0 != .null })
             check(
                 offer["offered"],
-                is: [["id": "bulb", "title": "Change the bulb", "version": .null]]
+                is: [["slug": "bulb", "title": "Change the bulb", "version": .null]]
             )
             check(try await questions(), is: [[server, fixed], [invoice]])
             let days = try await node.ctl("stats").items.filter { $0["closed"] != 0 }

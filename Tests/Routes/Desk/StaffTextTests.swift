@@ -105,7 +105,7 @@ import Testing
         try await withOffice { office, node in
             let outbox = try await office.openOutbox()
             try await node.ctl("widget add shop --site https://shop.example.com")
-            let chat = try await node.beginChat("It is dark", ["address": "ann@kund.example"])
+            let chat = try await node.beginChat("It is dark", ["email": "ann@kund.example"])
             for number in 0..<2 {
                 try node.directory.write("\(Self.picture) \(number)", to: "shot.gif")
                 let command = "case reply \(chat.id) --attach shot.gif --text"
