@@ -21,6 +21,28 @@ extension MessageType {
         return nil
     }
 
+    /// The path to the first field that names a case with a text for which `matches` is true.
+    package func path(toCase matches: (String) -> Bool, in request: ArraySlice<UInt8>) -> String? {
+        let raw = RawField.all(in: request)
+        for field in fields.all {
+            for (index, item) in raw.filter({ $0.number == field.number }).enumerated() {
+                let name = field.isList ? "\(field.name)[\(index)]" : field.name
+                if case .caseID = field.kind, matches(item.text) { return name }
+                guard case .message(let inner) = field.kind else { continue }
+                if let rest = inner.path(toCase: matches, in: item.content) {
+                    return "\(name).\(rest)"
+                }
+            }
+        }
+        return nil
+    }
+
+    /// The member of the request's oneof that is set, such as the action of `Execute`.
+    package func choice(in request: [UInt8]) -> String? {
+        let numbers = Set(RawField.all(in: request[...]).map(\.number))
+        return fields.all.first { $0.oneof != nil && numbers.contains($0.number) }?.name
+    }
+
     /// The longest start of `path` that leads to a field of this message. May be empty.
     package func declaredPart(of path: String) -> String {
         guard !declares(path) else { return path }

@@ -43,7 +43,8 @@ struct ConnectError: Error {
 
     /// - Parameter request: the call's request. A rule may name something else than one of its
     ///   fields, such as a setting, and the error then has no field.
-    init(_ error: any Error, of request: MessageType? = nil) {
+    /// - Parameter bytes: the request, if it was read. An invalid one then has its action as field.
+    init(_ error: any Error, of request: MessageType? = nil, in bytes: [UInt8] = []) {
         switch error {
         case let error as ConnectError: self = error
         case let error as TranscodingError:
@@ -65,6 +66,9 @@ struct ConnectError: Error {
         default:
             self.init(failure: RPCStatus(outcomeOf: error))
             detail.field = request?.declaredPart(of: detail.field) ?? ""
+            if detail.field.isEmpty, code == .invalidArgument {
+                detail.field = request?.choice(in: bytes) ?? ""
+            }
         }
     }
 

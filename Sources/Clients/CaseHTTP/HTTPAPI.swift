@@ -126,7 +126,11 @@ package struct HTTPAPI: Sendable {
                 let message = try await Self.convert(size, on: Self.pool(call)) {
                     try coding.message(type, in: body, bytesMax: limit) + (key ?? [])
                 }
-                return try await call.perform(message)
+                do {
+                    return try await call.perform(message)
+                } catch let failure as RPCStatus {
+                    throw ConnectError(failure, of: type, in: message)
+                }
             }
         } catch let error as HTTPError where error.status == .contentTooLarge {
             throw ConnectError.tooLarge(limit)

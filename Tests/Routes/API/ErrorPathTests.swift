@@ -66,6 +66,31 @@ import Testing
         }
     }
 
+    @Test func anotherCaseOrTheActionItselfCanBeAtFault() async throws {
+        try await withCentre { centre, node in
+            func field(_ call: String, _ request: JSON) async throws -> JSON {
+                try await node.send("Cases/\(call)", request.bytes, as: centre.sam).json["field"]
+            }
+            let id = try await centre.create()
+            let target: JSON = ["case_id": .string(id)]
+            let (known, unknown): (JSON, JSON) = (
+                ["kind": "related_to", "id": .string(id)], ["kind": "related_to", "id": 999_999]
+            )
+            check(try await field("Execute", target.merging(["link": unknown])), is: "link.id")
+            let new: JSON = [
+                "requester": ["name": "Ann"], "message": "Hi", "links": [known, unknown],
+            ]
+            check(try await field("Create", new), is: "links[1].id")
+            check(try await field("Get", ["case_id": 999_999]), is: "case_id")
+
+            try await centre.ctl("case assign-to-me \(id)")
+            try await centre.ctl("case send-later \(id) Soon --at 2h")
+            let time = try await centre.get(id)["scheduled_reply"]["send_at"]
+            let second = target.merging(["send_later": ["text": "Later", "send_at": time]])
+            check(try await field("Execute", second), is: "send_later")
+        }
+    }
+
     @Test func anInternalCallIsOnlyForProtocolBuffersWhoseErrorsHaveDetails() async throws {
         try await withCentre { centre, node in
             let hidden = try await node.send("Cases/Desk", Array("{}".utf8), as: centre.sam)

@@ -1,4 +1,5 @@
 import CaseAPI
+import CaseJSON
 import CaseModel
 import CaseRuntime
 import CaseStore
@@ -32,9 +33,9 @@ struct CaseNumberResolver: RequestResolver {
         var ids: [CaseNumber: CaseID] = [:]
         do {
             let actor = try await context.authenticated(call, asAdmin: false)
-            for number in numbers {
+            for number in numbers.sorted() {
                 guard let record = try await context.record(numbered: number, for: actor) else {
-                    throw WireError.notFound
+                    throw Self.notFound(number, in: request.encodedBytes, of: call)
                 }
                 ids[number] = record.id
             }
@@ -45,6 +46,22 @@ struct CaseNumberResolver: RequestResolver {
             if let number = CaseNumber(text), let id = ids[number] { text = id.description }
         }
         return request
+    }
+
+    /// The error names the field that has the number, which may be a link's.
+    private static func notFound(
+        _ number: CaseNumber,
+        in request: [UInt8],
+        of call: RPCContext
+    ) -> WireError {
+        let type = APISchema.shared.methods[call.path]?.request
+        let field = type?.path(toCase: { CaseNumber($0) == number }, in: request[...])
+        return WireError(
+            code: WireError.Code.notFound,
+            kind: .notFound,
+            field: field ?? WireError.notFound.detail.field,
+            message: WireError.notFound.message
+        )
     }
 }
 
