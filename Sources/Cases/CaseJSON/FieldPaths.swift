@@ -8,7 +8,7 @@ extension MessageType {
     package func path(to name: String, in request: [UInt8]) -> String? {
         // `update` has `requester_name` for `requester.name`.
         let spellings = [name, String(name.map { $0 == "." ? "_" : $0 })]
-        var level = [Part(path: "", type: self, raw: RawField.all(in: request[...]))]
+        var level = [Part(path: "", type: self, raw: RawField.first(in: request[...]))]
         while !level.isEmpty {
             for part in level {
                 if let found = spellings.first(where: part.has) { return part.path + found }
@@ -23,7 +23,7 @@ extension MessageType {
 
     /// The path to the first field that names a case with a text for which `matches` is true.
     package func path(toCase matches: (String) -> Bool, in request: ArraySlice<UInt8>) -> String? {
-        let raw = RawField.all(in: request)
+        let raw = RawField.first(in: request)
         for field in fields.all {
             for (index, item) in raw.filter({ $0.number == field.number }).enumerated() {
                 let name = field.isList ? "\(field.name)[\(index)]" : field.name
@@ -39,7 +39,7 @@ extension MessageType {
 
     /// The member of the request's oneof that is set, such as the action of `Execute`.
     package func choice(in request: [UInt8]) -> String? {
-        let numbers = Set(RawField.all(in: request[...]).map(\.number))
+        let numbers = Set(RawField.first(in: request[...]).map(\.number))
         return fields.all.first { $0.oneof != nil && numbers.contains($0.number) }?.name
     }
 
@@ -98,7 +98,7 @@ extension MessageType {
                 return Part(
                     path: path + field.name + (field.isList ? "[0]." : "."),
                     type: inner,
-                    raw: RawField.all(in: found[0].content)
+                    raw: RawField.first(in: found[0].content)
                 )
             }
         }

@@ -6,11 +6,19 @@ struct RawField {
 
     var text: String { String(decoding: content, as: UTF8.self) }
 
-    /// Splits a message that this program has encoded or decoded before.
-    static func all(in message: ArraySlice<UInt8>) -> [RawField] {
+    /// A valid request has fewer fields in one message. Another may repeat one millions of times.
+    private static let requestFieldsMax = 4_096
+
+    /// The first fields of bytes that a client has sent. They may be malformed.
+    static func first(in request: ArraySlice<UInt8>) -> [RawField] {
+        all(in: request, limit: requestFieldsMax)
+    }
+
+    /// Splits a message that this program has encoded.
+    static func all(in message: ArraySlice<UInt8>, limit: Int = .max) -> [RawField] {
         var rest = message
         var fields: [RawField] = []
-        while !rest.isEmpty {
+        while !rest.isEmpty, fields.count < limit {
             let tag = rest.takeVarint()
             var field = RawField(number: tag >> 3, varint: rest.takeVarint())
             if tag & 7 == 2 {
@@ -24,7 +32,7 @@ struct RawField {
 
     /// The content as a `NamedValue`.
     var pair: (name: String, value: String) {
-        let parts = Self.all(in: content)
+        let parts = Self.first(in: content)
         let (name, value) = (parts.last { $0.number == 1 }, parts.last { $0.number == 2 })
         return (name?.text ?? "", value?.text ?? "")
     }

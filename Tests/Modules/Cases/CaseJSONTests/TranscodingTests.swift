@@ -158,6 +158,14 @@ import Testing
         )
     }
 
+    @Test func onlyTheStartOfARequestIsSearchedForAField() throws {
+        let park = try read(#"{"case_id": "a", "park": {"reason": "a"}}"#, as: "ExecuteRequest")
+        let repeats = Array([[UInt8]](repeating: [0x18, 1], count: 5_000).joined())
+        let type = APISchema.shared["ExecuteRequest"]
+        #expect(type.choice(in: park + repeats) == "park")
+        #expect(type.choice(in: repeats + park) == nil)
+    }
+
     @Test func tooManyValuesAreNotParsed() {
         let json = #"{"links": [\#(repeated("{},", 300_000)){}]}"#
         let error = #expect(throws: TranscodingError.self) { try read(json, as: "CreateRequest") }
