@@ -55,6 +55,34 @@ import Testing
         }
     }
 
+    @Test func aLinkToACaseThatTheCallerMayNotReadIsRefusedAsToAnUnknownOne() async throws {
+        try await withOffice { office, node in
+            try await node.ctl("team add sales")
+            try await node.ctl("queue add sales --team sales")
+            let create = "case create Secret --requester-name Bo --queue sales"
+            let hidden = try await node.ctl(create, as: office.sam)[0]
+            let own = try await office.open("Lamp")
+            for other in [hidden["id"], hidden["number"], "999998"] {
+                let link: JSON = ["kind": "related_to", "id": other]
+                let calls: [(name: String, body: JSON, field: JSON)] = [
+                    ("Cases/Execute", ["case_id": .string(own), "link": link], "link.id"),
+                    (
+                        "Cases/Create",
+                        ["requester": ["name": "Bo"], "message": "Hi", "links": [link]],
+                        "links[0].id"
+                    ),
+                ]
+                for call in calls {
+                    let response = try await node.send(call.name, call.body.bytes, as: office.eva)
+                    check(response.status, is: 400)
+                    check(try response.json["field"], is: call.field)
+                    check(response.text, has: "no such case")
+                }
+            }
+            check(try await office.shown(own)["links"], is: [])
+        }
+    }
+
     @Test func aNumberThatTheCallerMayNotReadAnswersAsAnUnknownOne() async throws {
         try await withOffice { office, node in
             try await node.admin.directory.put(Team.with { $0.name = "sales" })

@@ -380,6 +380,8 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         /// Remove a tag.
         case removeTag(TagAction)
         /// Link a case to another one.
+        ///
+        /// The caller must be able to read the other case.
         case link(CaseLink)
         /// Set the role of another sender in a case.
         ///

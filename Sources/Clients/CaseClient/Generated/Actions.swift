@@ -283,6 +283,8 @@ extension CaseOperation {
     }
 
     /// Link a case to another one.
+    ///
+    /// The caller must be able to read the other case.
     public static func link(_ kind: LinkKind, to id: CaseID) -> CaseOperation {
         CaseOperation(.link(.with {
             $0.kind = kind

@@ -535,7 +535,8 @@ struct RemoveTagVerb: CaseVerb, TextCommand {
 extension LinkVerb {
     static let configuration = CommandConfiguration(
         commandName: "link",
-        abstract: "Link a case to another one."
+        abstract: "Link a case to another one.",
+        discussion: "The caller must be able to read the other case."
     )
 }
 

@@ -12,13 +12,14 @@ import ShardRuntime
 ///
 /// A number can be guessed, so one whose case the caller may not read fails exactly as an unknown
 /// one does. An ID may get a more helpful refusal, such as the name of the case's team.
+/// The other case of a link is looked up here too, because no shard's rule can read it.
 struct CaseNumberResolver: RequestResolver {
     let context: ServiceContext
 
     func hasAliases(in request: inout some CallMessage) -> Bool {
         // A bulk call looks up its own numbers, so that an unknown one fails only its case.
         guard !(request is BulkRequest) else { return false }
-        var found = false
+        var found = !Self.links(in: request).isEmpty
         request.visitCaseIDs { found = found || CaseNumber($0) != nil }
         return found
     }
@@ -33,6 +34,7 @@ struct CaseNumberResolver: RequestResolver {
         var ids: [CaseNumber: CaseID] = [:]
         do {
             let actor = try await context.authenticated(call, asAdmin: false)
+            try await checkLinks(in: request, for: actor)
             for number in numbers.sorted() {
                 guard let record = try await context.record(numbered: number, for: actor) else {
                     throw Self.notFound(number, in: request.encodedBytes, of: call)
@@ -48,7 +50,7 @@ struct CaseNumberResolver: RequestResolver {
         return request
     }
 
-    /// The error names the field that has the number, which may be a link's.
+    /// The error names the field that has the number, such as `merge.into`.
     private static func notFound(
         _ number: CaseNumber,
         in request: [UInt8],
@@ -62,6 +64,33 @@ struct CaseNumberResolver: RequestResolver {
             field: field ?? WireError.notFound.detail.field,
             message: WireError.notFound.message
         )
+    }
+}
+
+extension CaseNumberResolver {
+    /// The links that a request adds, with the names of their fields.
+    private static func links(in request: some CallMessage) -> [(field: String, link: CaseLink)] {
+        if let create = request as? CreateRequest {
+            return create.links.enumerated().map { ("links[\($0.offset)].id", $0.element) }
+        }
+        guard case .link(let link)? = (request as? ExecuteRequest)?.action else { return [] }
+        return [("link.id", link)]
+    }
+
+    /// Refuses a link to a case that the caller may not read, because a link shows its number.
+    private func checkLinks(in request: some CallMessage, for actor: Actor) async throws {
+        for (field, link) in Self.links(in: request) where link.kind != nil {
+            let record: CaseRecord?
+            if let number = CaseNumber(link.idText) {
+                record = try await context.record(numbered: number, for: actor)
+            } else if let id = CaseID(link.idText) {
+                record = try await context.caseRecord(id)
+            } else {
+                continue
+            }
+            if let record, CaseMachine.maySee(actor, record) { continue }
+            throw WireError.invalid(field, "there is no such case")
+        }
     }
 }
 
