@@ -105,7 +105,7 @@ def follow_the_checklist(mia, node, pictures):
     assert not found.violations_count, found.generate_report()
     mia.click("Save")
     mia.has_done(2)
-    expect(mia.page.get_by_label("Public address")).to_have_value(node.address)
+    expect(mia.page.get_by_label("Public URL")).to_have_value(node.address)
     mia.click("Use this address")
     mia.has_done(3)
     mia.click("Set hours")

@@ -26,7 +26,7 @@ def test_one_build_starts_three_nodes_and_caddy_for_this_machine_alone():
     assert "127.0.0.1:7480:7480" in published(commands) and all(port.startswith("127.0.0.1:") for port in published(commands))
 
 
-def test_one_variable_names_the_public_address():
+def test_one_variable_names_the_public_url():
     commands = planned("compose.yaml", "https.yaml", "monitoring.yaml", CASECLUSTER_DOMAIN="help.example.com")
     assert {"80:80", "443:443"} < published(commands)
     assert sum("CASENODE_PUBLIC_URL=https://help.example.com" in words for words in commands) == 3

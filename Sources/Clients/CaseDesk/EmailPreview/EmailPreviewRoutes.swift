@@ -67,7 +67,7 @@ extension DeskRoutes {
         var response: Response
         do {
             var email = try await preview(session, values)
-            // The public address may be unset, or out of this browser's reach.
+            // The public URL may be unset, or out of this browser's reach.
             let logo = #/<img src="https?:\/\/[^"\/]+\/brand\/logo\//#
             email.html = email.html.replacing(logo, with: "<img src=\"" + Brand.logoFolder)
             response = html(email.document(session.t))

@@ -82,7 +82,7 @@ struct ChecklistPage {
                 <p>\(text)</p><details class="signature"\(isNext ? " open" : "")>\
                 <summary class="button">\(t("Write a signature"))</summary>\(form)</details>
                 """
-        case .publicAddress:
+        case .publicURL:
             let general = GeneralPages(
                 request: data.request,
                 settings: data.settings,
@@ -153,7 +153,7 @@ struct ChecklistPage {
                 ]
             let words = Markdown(message: all.first { !$0.isEmpty } ?? "").excerpt()
             return box(.texts, SettingsPage.name(words), .email)
-        case .publicAddress:
+        case .publicURL:
             return box(.link, SettingsPage.name(settings["public-url"] ?? ""), .general)
         case .hours:
             let (value, queue) = example(of: .businessHours, unless: "always")

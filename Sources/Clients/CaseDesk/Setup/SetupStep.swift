@@ -1,10 +1,10 @@
 import CaseClient
 import Translations
 
-/// A step of the setup checklist. An invitation needs the mailbox and the public address, so those
+/// A step of the setup checklist. An invitation needs the mailbox and the public URL, so those
 /// come first.
 enum SetupStep: CaseIterable {
-    case mailbox, signature, publicAddress, hours, sla, teammates, backup, chat, form, articles
+    case mailbox, signature, publicURL, hours, sla, teammates, backup, chat, form, articles
 
     /// Many help desks use only email.
     var isOptional: Bool { self == .chat || self == .form || self == .articles }
@@ -13,7 +13,7 @@ enum SetupStep: CaseIterable {
         switch self {
         case .mailbox: t("Connect your mailbox")
         case .signature: t("Choose a sender name and signature")
-        case .publicAddress: t("Confirm the public address")
+        case .publicURL: t("Confirm the public URL")
         case .hours: t("Set your business hours")
         case .sla: t("Set an SLA")
         case .teammates: t("Invite your teammates")
@@ -30,7 +30,7 @@ extension SetupProgress {
         switch step {
         case .mailbox: mailbox
         case .signature: signature
-        case .publicAddress: publicURL
+        case .publicURL: publicURL
         case .hours: businessHours
         case .sla: sla
         case .teammates: teammates

@@ -6,7 +6,7 @@ import WebPages
 struct InvitationNotice {
     let invitation: InviteResponse
     let person: User
-    /// The `scheme://host:port` of this node or its proxy, for the time before the public address is set.
+    /// The `scheme://host:port` of this node or its proxy, for the time before the public URL is set.
     let deskOrigin: String
 
     func html(_ t: Language) -> HTML {
@@ -32,7 +32,7 @@ struct InvitationNotice {
         switch obstacle {
         case .noEmail: t("No email was sent, because \(name) has no email address.")
         case .noMailbox: t("No email was sent, because no mailbox is connected yet.")
-        case .noPublicURL: t("No email was sent, because the public address is not set yet.")
+        case .noPublicURL: t("No email was sent, because the public URL is not set yet.")
         case .sendingFailed: t("No email was sent, because the mail server did not accept it.")
         }
     }

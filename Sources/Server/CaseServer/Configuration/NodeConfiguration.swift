@@ -189,7 +189,7 @@ extension NodeOption {
                 \.consolePlaintext,
                 "no TLS for the desk, because only a proxy on a private network reaches it"
             ),
-            setting("public-url", "URL", "the desk's public address, for links"),
+            setting("public-url", "URL", "the desk's public URL, for links"),
             setting(
                 "trusted-proxies",
                 "addresses",

@@ -78,7 +78,7 @@ struct BrandPages: SettingsFormPages {
         let general: HTML =
             #"<a class="link" href="\#(SettingsSection.general.path)">\#(SettingsSection.general.title(t))</a>"#
         let warning: HTML =
-            #"<p class="soon">\#(t.markup("Emails show the logo once the public address is set under \(general)."))</p>"#
+            #"<p class="soon">\#(t.markup("Emails show the logo once the public URL is set under \(general)."))</p>"#
         return
             "\(needsAddress ? warning : HTML.nothing)\(EmailPreview.frame(t, isAcknowledgement: true))"
     }

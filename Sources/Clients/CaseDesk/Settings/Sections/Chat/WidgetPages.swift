@@ -130,7 +130,7 @@ extension WidgetPages {
                 isLocal
                 ? t("The address in this code works only on this computer.")
                 : t("Browsers block an address without HTTPS on a secure website.")
-            found.append(warning(reason, t("Set the public address"), link(to: .general)))
+            found.append(warning(reason, t("Set the public URL"), link(to: .general)))
         }
         if !data.sendsEmail {
             found.append(warning(noEmail, t("Connect your mailbox"), link(to: .mailboxes)))

@@ -40,7 +40,7 @@ struct GeneralPages: SettingsFormPages {
         let (t, who) = (said.t, said.who)
         return switch said.field {
         case "company-name": t.markup("\(who) changed the company name.")
-        case "public-url": t.markup("\(who) changed the public address.")
+        case "public-url": t.markup("\(who) changed the public URL.")
         case "time-zone": t.markup("\(who) changed the time zone.")
         case "default-queue": t.markup("\(who) changed the default queue.")
         default: nil
@@ -59,7 +59,7 @@ struct GeneralPages: SettingsFormPages {
             ),
             setting(
                 "public-url",
-                t("Public address"),
+                t("Public URL"),
                 TextControl(kind: .line("url"), attributes: lacksAddress ? "data-origin" : ""),
                 hint: lacksAddress
                     ? t(

@@ -124,7 +124,7 @@ struct OAuthSteps {
         let url = URL(string: redirect)
         guard url?.scheme != "https", url?.host() != "localhost" else { return snippet }
         let general: HTML =
-            #"<a class="link" href="\#(SettingsSection.general.path)">\#(t("Set the public address"))</a>"#
+            #"<a class="link" href="\#(SettingsSection.general.path)">\#(t("Set the public URL"))</a>"#
         let reason = t("Providers accept only an address with HTTPS, or localhost.")
         return #"\#(snippet)<p class="soon">\#(reason) \#(general)</p>"#
     }

@@ -74,7 +74,7 @@ struct WebhookPage {
                 : nil,
             data.settings["public-url"] == ""
                 ? t(
-                    "A link to a case may not work for the receiver until you enter the public address under General."
+                    "A link to a case may not work for the receiver until you enter the public URL under General."
                 ) : nil,
         ].compactMap { $0 }
         return lines.isEmpty
