@@ -180,7 +180,7 @@ import Testing
             sam.see(["Invoice charged twice"], in: "#hits b")
             try await until("the node reports the index") {
                 try await node.ctl("cluster status")[0]["problems"].texts("kind").contains(
-                    "search-index"
+                    "search_index"
                 )
             }
             // The node may have removed a folder itself.
