@@ -71,7 +71,7 @@ import Testing
         for (token, code) in [(rolf, nil), (eve, RPCStatusCode.notFound)] {
             let read = await refusal {
                 try await node.call(CasesMethods.getAttachment, token: token) {
-                    ($0.caseIDText, $0.entry) = (id, 1)
+                    ($0.caseIDText, $0.entry, $0.attachment) = (id, 1, 1)
                 }
             }
             #expect(read?.code == code)
