@@ -104,8 +104,9 @@ import Testing
                 )[0]
                 check(receipt.pick("status", "idempotency_key"), is: [run.status, "run-\(number)"])
             }
+            try await node.ctl("saved-reply set Back 'Support will answer.' --queue default")
             try await node.ctl(
-                "case macro \(id) Move --idempotency-key late",
+                "case macro \(id) Back --idempotency-key late",
                 as: eva,
                 refuses: "not possible in status resolved"
             )

@@ -78,7 +78,7 @@ import Testing
             try await node.ctl(
                 "case update \(id) --field due=tomorrow",
                 as: office.sam,
-                refuses: "due takes a day"
+                refuses: "due: takes a day"
             )
             try await until("the case is found by its fields") {
                 try await node.ctl(

@@ -23,7 +23,7 @@ import Testing
                 reply["text"].text,
                 is: "Hello Kim!\n\n## Refunds\n\nIn 5 days.\n\nRead more: \(link)"
             )
-            check(reply["articles"]["article"]["id"], is: "refund")
+            check(reply["articles"]["article"]["slug"], is: "refund")
             try await node.ctl(
                 "case reply \(id) --article goodwill",
                 as: office.eva,
