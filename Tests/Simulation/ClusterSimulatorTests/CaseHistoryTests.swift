@@ -112,8 +112,9 @@ import Testing
 
     @Test func theTimerClosesOnceAndOnlyWhatIsResolved() {
         let timer = Step(unknown: .closeByTimer, from: 6)
-        let refused = CaseOutput.refused(.wrongStatus(action: .assignToMe, status: .closed))
-        let late = Step(command(Self.anna, .assignToMe), refused, from: 8, to: 9)
+        let refused = CaseOutput.refused(.wrongStatus(action: .park, status: .closed))
+        let park = command(Self.anna, .park(reason: "r", until: nil))
+        let late = Step(park, refused, from: 8, to: 9)
         let start = [creation(), take(2, 2, 3), solve(3, 4, 5)]
         #expect(verdict(start + [timer, late]) == .linearizable)
         #expect(isViolated(start + [late]), "nobody closed it")
