@@ -165,7 +165,8 @@ final class TimerCheck {
                 }
             }
             switch command.action {
-            case .resolve(_, let message):
+            // Resolving a resolved case changes nothing, and leaves only the command's further parts.
+            case .resolve(_, let message) where item.action != .update:
                 windows[item.caseID] = command.reopenWindow
                 solutions[item.caseID] = item.firstEntry
                 solvedAt[item.caseID] = item.at
