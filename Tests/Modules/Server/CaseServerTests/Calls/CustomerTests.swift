@@ -58,7 +58,7 @@ import Testing
         #expect(await refusal { try await node.get(id, token: eve) }?.code == .notFound)
         #expect(try await node.call(CasesMethods.list, token: eve).cases.isEmpty)
         let robot = try await node.add("robot", .aiAgent) { $0.queues = ["default"] }
-        for method in ["Get", "Find", "Change", "Merge", "UndoMerge", "Erase"] {
+        for method in ["Get", "Search", "Update", "Merge", "UndoMerge", "Erase"] {
             for token in [rolf, robot, try node.adminToken()] {
                 let refused = await refusal {
                     try await node.reply("Customers/\(method)", GetRequest(), token: token)
