@@ -56,6 +56,27 @@ import Testing
         }
     }
 
+    @Test func previousNamesAFormerCustomerUntilTheyAreErased() async throws {
+        try await withCentre(shards: 1) { centre, node in
+            let live = try await WebhookReceiver(node, "live")
+            let late = try await WebhookReceiver(node, "late", "--paused")
+            let id = try await centre.create([
+                "requester": ["email": "gone@kund.example", "name": "Gunn"]
+            ])
+            let exchange: JSON = ["requester_email": "stay@kund.example", "requester_name": "Stig"]
+            try await centre.execute(id, ["update": exchange])
+            let sent = try await live.data(of: "case.updated", id)
+            check(sent["previous"]["requester"]["email"], is: "gone@kund.example")
+            let request: JSON = ["customer": "gone@kund.example"]
+            let report = try await node.call("Customers/Erase", request, as: centre.sam)
+            check(report["other_cases"], is: [.string(id)])
+            try await node.ctl("webhook set late --no-paused")
+            let waited = try await late.data(of: "case.updated", id)
+            check(waited["previous"], is: [:])
+            for word in ["gone@", "Gunn"] { check(waited.text, lacks: word) }
+        }
+    }
+
     @Test func aCaseHasEventsForThirdPartiesMissedTargetsMergesAndClosing() async throws {
         try await withCentre(shards: 1) { centre, node in
             let wanted = ["third_party_replied", "sla_breached", "merged", "closed"]

@@ -104,6 +104,14 @@ extension ShardReader {
         return rarest ?? []
     }
 
+    /// Returns the time of the latest erasure of a customer that has a row in the feed.
+    package func latestErasure() throws(StoreError) -> Timestamp? {
+        let select = """
+            SELECT at FROM changes WHERE case_id = 0 AND last_entry = 1 ORDER BY position DESC LIMIT 1
+            """
+        return try sql.first(select) { $0.instant(0) }
+    }
+
     /// Returns the profiles that were erased in `period`.
     package func erasedProfiles(in period: ClosedRange<Timestamp>) throws(StoreError) -> [CaseID] {
         let select = "SELECT id FROM profiles WHERE erased_at BETWEEN ? AND ?"

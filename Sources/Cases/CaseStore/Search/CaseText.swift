@@ -55,6 +55,10 @@ extension CaseEvent {
             case .statusChanged(_, _, _, let reason), .parked(let reason, _): [reason]
             case .escalated(let escalation): [escalation.reason]
             case .rated(let survey): [survey.text]
+            // The erasure of a former customer must find the case, to report that it names them.
+            case .fieldChanged(FieldName.requesterEmail, let old, _),
+                .fieldChanged(FieldName.requesterPhone, let old, _):
+                ["", old]
             default: []
             }
         guard let interaction else { return texts }

@@ -52,11 +52,13 @@ struct ChangeTable {
     func append(_ row: ProfileFeedRow, at position: UInt64, _ time: Timestamp) throws(StoreError) {
         let insert = """
             INSERT INTO changes (position, at, case_id, last_entry, head, names, salt, public, staff, moves)
-            VALUES (?, ?, 0, 0, ?, ?, x'', x'', x'', 0)
+            VALUES (?, ?, 0, ?, ?, ?, x'', x'', x'', 0)
             """
         var head = row
         head.identityDigest = []
-        try sql.run(insert, position, time, head.encodedBytes, row.identityDigest)
+        // `last_entry` marks erasures, so that the index by case finds the latest.
+        let mark: Int64 = row.isErasure ? 1 : 0
+        try sql.run(insert, position, time, mark, head.encodedBytes, row.identityDigest)
     }
 
     /// Drops the digests of erased customers' identities from the rows that expire from the feed.

@@ -53,7 +53,8 @@ enum ShardQuestion {
         191: ListAssisted.self,
         192: ReadOpenQuestions.self,
         240: ReadNotifications.self,
-        241: ReadWebhookEvent.self
+        241: ReadWebhookEvent.self,
+        500: ReadLatestErasure.self
     ]
 }
 
@@ -101,6 +102,7 @@ extension ListAssisted { static let fieldNumber: UInt64 = 191 }
 extension ReadOpenQuestions { static let fieldNumber: UInt64 = 192 }
 extension ReadNotifications { static let fieldNumber: UInt64 = 240 }
 extension ReadWebhookEvent { static let fieldNumber: UInt64 = 241 }
+extension ReadLatestErasure { static let fieldNumber: UInt64 = 500 }
 
 /// The error that the client receives instead of a result.
 package struct QueryFailure: Hashable, Sendable, ProtoMessage {
@@ -2468,4 +2470,36 @@ package struct ReadWebhookEvent: Hashable, Sendable, ProtoMessage, CustomReflect
     package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+}
+
+/// Reads the time at which a shard last recorded the erasure of a customer.
+package struct ReadLatestErasure: Hashable, Sendable, ProtoMessage {
+    package struct Answer: Hashable, Sendable, ProtoMessage {
+        /// Zero if it has recorded none.
+        package var at: Timestamp
+
+        package init(
+            at: Timestamp
+        ) {
+            self.at = at
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(1, self.at)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.at = try reader.plain(1)
+        }
+    }
+
+    package init(
+    ) {
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+    }
 }

@@ -206,3 +206,9 @@ extension WebhookChange {
         types.first { wanted.isEmpty || wanted.contains($0) }
     }
 }
+
+extension ReadLatestErasure: ShardQuery {
+    func read(_ shard: ShardReader) throws -> Answer {
+        Answer(at: try shard.latestErasure() ?? .zero)
+    }
+}

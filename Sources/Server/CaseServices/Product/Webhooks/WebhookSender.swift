@@ -1,6 +1,7 @@
 import CaseAPI
 import CaseDirectory
 import CaseModel
+import CaseStore
 import Primitives
 import Synchronization
 
@@ -114,6 +115,11 @@ struct WebhookSender: Sendable {
         guard isFree else { throw Busy() }
         defer { claims.profiles.withLock { $0.subtract(profiles) } }
         event.data = try await isOfCase ? completing(ofCase: change) : completing(ofProfile: change)
+        if let former = change.previous?.requester.identity, !former.isEmpty,
+            try await mayBeErased(UserID(former), since: event.timestampMs)
+        {
+            event.data?.forgetFormerCustomer()
+        }
         guard let type = event.data?.firstType(among: webhook.events) else { return attempt }
         // A resent event keeps its ID, also after a restore has given the others new ones.
         let id = webhook.progress.eventID(shard: shard, position: found.position)
@@ -182,6 +188,17 @@ struct WebhookSender: Sendable {
         return change
     }
 
+    /// True if a customer has been erased since the time, and nothing is left of this one. An erasure
+    /// keeps no name to compare with, and does not reach a case that has another customer by then.
+    private func mayBeErased(_ identity: UserID, since milliseconds: Int64) async throws -> Bool {
+        let erasures = try await context.queryAll(ReadLatestErasure())
+        guard erasures.contains(where: { $0.at.rawValue >= milliseconds }) else { return false }
+        var cases = CaseQuery(scope: Actor(id: reader.id, role: .supervisor))
+        (cases.statuses, cases.sort, cases.limit) = (CaseStatus.allCases, .activeFirst, 1)
+        let known = try await context.customer(of: identity, cases: cases)
+        return known.profile == nil && known.pages.allSatisfy { $0.records.isEmpty }
+    }
+
     /// Reads the customer as the reader's own call would. A merged profile leads to the other one.
     private func customer(_ id: String) async throws -> Customer? {
         let request = GetCustomerRequest.with { $0.customer = id }
@@ -189,6 +206,17 @@ struct WebhookSender: Sendable {
             return try await CustomerService(context: context).get(request, by: reader).customer
         } catch let error as WireError where error.code == WireError.Code.notFound {
             return nil
+        }
+    }
+}
+
+extension WebhookChange {
+    /// Leaves out the name, address and number of the customer whom this change replaced.
+    fileprivate mutating func forgetFormerCustomer() {
+        previous?.requester = PreviousRequester()
+        previous?.keys.removeAll { $0.hasPrefix("requester.") }
+        for index in entries.indices where entries[index].field.hasPrefix(FieldName.requester) {
+            entries[index].oldValue = ""
         }
     }
 }
