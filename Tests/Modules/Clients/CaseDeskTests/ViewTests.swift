@@ -9,8 +9,8 @@ import Translations
 /// `CaseListTests` compares `CaseFilter.matches` with a real cluster.
 @Suite(.short) struct ViewTests {
     @Test(arguments: [
-        "mine", "waiting", "solved", "all-resolved", "due", "help", "bin", "queue.support",
-        "view.Hot%20%2F%20now", "shared.A%2EB", "assignee.eva", "find.ann%20berg",
+        "mine", "unassigned", "resolved", "all-resolved", "due", "alerts", "trash", "queue.support",
+        "view.Hot%20%2F%20now", "shared.A%2EB", "assignee.eva", "search.ann%20berg",
         "customer.mailto%3Aann", "all;tag=a%3Bb%3Dc;sort=oldest",
     ])
     func anAddressNamesItsView(address: String) {
@@ -55,10 +55,13 @@ import Translations
         var answered = taken
         answered.before = nil
         func moved(by event: WatchEvent) -> [String] {
-            ["mine", "waiting", "queue.support", "queue.support;tag=vip", "queue.billing;tag=vip"]
-                .filter { DeskView($0)?.filter(for: "eva").mayBeMoved(by: event) == true }
+            [
+                "mine", "unassigned", "queue.support", "queue.support;tag=vip",
+                "queue.billing;tag=vip",
+            ]
+            .filter { DeskView($0)?.filter(for: "eva").mayBeMoved(by: event) == true }
         }
-        #expect(moved(by: taken) == ["mine", "waiting", "queue.support;tag=vip"])
+        #expect(moved(by: taken) == ["mine", "unassigned", "queue.support;tag=vip"])
         #expect(moved(by: answered) == ["queue.support;tag=vip"])
     }
 
