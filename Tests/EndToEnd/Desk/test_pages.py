@@ -18,8 +18,8 @@ from cluster import ROOT, until
 from stage import Node, Screen
 
 GREEK = str.maketrans("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ", "αβψδεφγηιξκλμνοπϙρστθωςχυζΑΒΨΔΕΦΓΗΙΞΚΛΜΝΟΠϘΡΣΤΘΩΣΧΥΖ")
-# Addresses, case numbers, placeholders, keys, the product's name and that of its first account are the same in every language.
-UNIVERSAL = re.compile(r"\S*(@|://)\S*|\b(?=[0-9A-Z]*\d)[0-9A-Z]{4,13}\b|\{\w+\}|\((Ctrl|Alt)[\w ]*\)|CaseCluster|\badmin\b")
+# Addresses, case numbers, placeholders, keys, and the names of the product, its first account and an HTTP header are the same in every language.
+UNIVERSAL = re.compile(r"\S*(@|://)\S*|\b(?=[0-9A-Z]*\d)[0-9A-Z]{4,13}\b|\{\w+\}|\((Ctrl|Alt)[\w ]*\)|CaseCluster|Authorization|\badmin\b")
 TEXTS = """() => {
   const texts = [document.title], isOurs = element => !element.closest("[translate=no], kbd, code, style");
   for (const element of [...document.querySelectorAll("html, body, body *")].filter(isOurs)) {
