@@ -502,7 +502,7 @@ package enum ProfileAction: Hashable, Sendable, ProtoMessage {
         case .undoMerge: 3
         case .forget: 4
         case .reappear: 5
-        case .reportErasure: 500
+        case .reportErasure: 6
         }
     }
 
@@ -525,8 +525,8 @@ package enum ProfileAction: Hashable, Sendable, ProtoMessage {
         case .reappear:
             let end = writer.count
             writer.nest(5, since: end)
-        case .reportErasure(let value500):
-            writer.put(500, value500)
+        case .reportErasure(let value6):
+            writer.put(6, value6)
         }
     }
 
@@ -551,7 +551,7 @@ package enum ProfileAction: Hashable, Sendable, ProtoMessage {
             self = .reappear
             try reader.leave(outer)
             try reader.advance()
-        case 500:
+        case 6:
             self = .reportErasure(try reader.take())
         default: throw reader.unexpected
         }

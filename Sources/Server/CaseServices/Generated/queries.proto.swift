@@ -54,7 +54,7 @@ enum ShardQuestion {
         192: ReadOpenQuestions.self,
         240: ReadNotifications.self,
         241: ReadWebhookEvent.self,
-        500: ReadLatestErasure.self
+        242: ReadLatestErasure.self
     ]
 }
 
@@ -102,7 +102,7 @@ extension ListAssisted { static let fieldNumber: UInt64 = 191 }
 extension ReadOpenQuestions { static let fieldNumber: UInt64 = 192 }
 extension ReadNotifications { static let fieldNumber: UInt64 = 240 }
 extension ReadWebhookEvent { static let fieldNumber: UInt64 = 241 }
-extension ReadLatestErasure { static let fieldNumber: UInt64 = 500 }
+extension ReadLatestErasure { static let fieldNumber: UInt64 = 242 }
 
 /// The error that the client receives instead of a result.
 package struct QueryFailure: Hashable, Sendable, ProtoMessage {
