@@ -114,7 +114,7 @@ extension Trigger {
             ("no acknowledgement", noAcknowledgement), ("no AI agent", noAIAgent), ("trash", trash),
         ]
         return Self.texts([
-            "queue": [queue].given, "priority": [priority?.label ?? ""].given, "tag": tags,
+            "queue": [queue].given, "priority": [priority?.label ?? ""].given, "tag": addTags,
             "field": fields.map { "\($0.name)=\($0.value)" },
             "acknowledge with": [acknowledgement].given,
         ]) + flags.filter(\.1).map(\.0)
