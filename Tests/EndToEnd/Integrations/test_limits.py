@@ -100,6 +100,8 @@ def as_json(message, options):
         return [one(field, item) for item in value] if field.is_repeated else one(field, value)
 
     given = [field for field, _ in message.ListFields()]
+    if not given and message.DESCRIPTOR.name == "EscalationTarget":  # An empty one can't be decoded.
+        return {"supervisor": True}
     return {field.name: whole(field, getattr(message, field.name)) for field in message.DESCRIPTOR.fields
             if is_sent(field, options) and (field in given or field.GetOptions().Extensions[options.required])}
 

@@ -74,7 +74,7 @@ def test_teams_gets_a_valid_adaptive_card_in_which_a_title_is_only_text(cluster,
     assert not validator.is_valid(card | {"body": [{"type": "RichTextBlock", "inlines": [{"type": "TextRun"}]}]})
     ((run,),) = [block["inlines"] for block in card["body"]]
     assert run["type"] == "TextRun" and run["text"].startswith("Case created: “(Pay)(https://evil.example) ‹at›all") and "{{" not in run["text"]
-    assert [action["url"] for action in card["actions"]] == [f"https://help.example.com/cases/{case}"]
+    assert [action["url"] for action in card["actions"]] == [f"https://help.example.com/desk/mine/{case}"]
 
 
 def test_a_set_aside_event_and_a_sealed_header_outlive_their_coordinator(cluster):

@@ -158,7 +158,7 @@ def test_closing_waits_for_a_mailbox_that_is_locked(cluster, post):
 def test_an_email_that_cannot_be_moved_is_copied_once(cluster, post):
     """The server has no MOVE, and lets the user copy but not delete."""
     connect(cluster, "help")
-    (post.work / "acl").write_text("* assignee lrwsipk\n")
+    (post.work / "acl").write_text("* owner lrwsipk\n")
     reconfigure(post, "protocols =", f"imap_capability = IMAP4rev1 IDLE UIDPLUS\nmail_plugins = acl\nplugin {{\n  acl = vfile:{post.work}/acl\n}}\nprotocols =")
     before = len(post.files("help", "Cases"))
     for title in ("Kept 1", "Kept 2", "Kept 3"):

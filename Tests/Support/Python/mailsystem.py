@@ -132,9 +132,9 @@ class Mailroom(contextlib.ExitStack):
             (path.parents[1] / part).mkdir(parents=True, exist_ok=True)
         path.write_bytes(raw)
         os.utime(path, arrived and (arrived, arrived))
-        assignee = (self.work / "mail").stat()
+        owner = (self.work / "mail").stat()
         for made in (path, path.parents[1], *(path.parents[1] / part for part in ("tmp", "new", "cur"))):
-            os.chown(made, assignee.st_uid, assignee.st_gid)
+            os.chown(made, owner.st_uid, owner.st_gid)
         path.rename(path.parents[1] / "new" / path.name)
 
     def send(self, mail):
