@@ -38,9 +38,9 @@ struct SampleHistory: Sendable {
               {"at": "\(at)", "from": "agent", "name": "Erik", "text": "Of course. It is changed from the next one."}]}
             """
         var written: [CaseID] = []
-        let channels = known.filter(Self.contains).map(\.channel.label)
+        let channels = known.filter(Self.contains).map(\.channel)
         for (text, way) in [(call, IncomingContact.Way.call), (chat, .chat)]
-        where !channels.contains(way.rawValue) {
+        where !channels.contains(way == .call ? .phone : .chat) {
             var (contact, kept) = try await intake.parse(Array(text.utf8), as: way)
             (contact.isSample, contact.sentAt) = (true, nil)
             let response = try await intake.take(contact, raw: kept, via: "samples")
