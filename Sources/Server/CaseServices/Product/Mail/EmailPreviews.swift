@@ -143,7 +143,6 @@ struct EmailPreviews: Sendable {
         let isCompanys = request.queue.isEmpty
         guard let queue = state.queue(isCompanys ? settings.defaultQueue : QueueID(request.queue))
         else {
-            let id = String(request.queue.prefix(64))
             throw WireError(SystemRefusal.unknown("queue", field: "queue"))
         }
         let (t, now) = (settings.language(preferring: nil), context.clock.now())
