@@ -19,7 +19,9 @@ struct MacroVerb: AsyncParsableCommand {
                     options: session.call
                 )
                 try session.show(receipt)
-            } catch let error as CaseClientError where error.field == "macro.name" {
+            } catch let error as CaseClientError
+                where error.field == "macro.name" && error.kind == .notFound
+            {
                 let names = try await session.client.directory.savedReplies().map(\.name)
                 let meant = Spelling.question(Spelling.closest(to: name, in: names))
                 throw Failure(.notFound, "there is no saved reply named \(name)" + meant)
