@@ -23,6 +23,8 @@ struct MacroVerb: AsyncParsableCommand {
                 where error.field == "macro.name" && error.kind == .notFound
             {
                 let names = try await session.client.directory.savedReplies().map(\.name)
+                // The field is also named if a step of the saved reply is refused.
+                guard !names.contains(name) else { throw error }
                 let meant = Spelling.question(Spelling.closest(to: name, in: names))
                 throw Failure(.notFound, "there is no saved reply named \(name)" + meant)
             }
