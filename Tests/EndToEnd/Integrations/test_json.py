@@ -52,7 +52,9 @@ def test_get_casectl_and_the_exports_give_equal_json(cluster, api, count):
             page = api("Customers/Export", customer=customer, page_token=page["next_page_token"])
             schemas.check("CustomerExport", page)
             exported |= {part["case"]["id"]: part["case"] for part in page["cases"]}
-    assert exported == got
+    # The file is for the customer, so it lacks the text of a reply that has not been sent.
+    assert exported == {case: shown | {"scheduled_reply": shown["scheduled_reply"] and shown["scheduled_reply"] | {"message": None}}
+                        for case, shown in got.items()}
 
 
 def test_what_a_list_gives_can_be_put_unchanged(cluster, api):
