@@ -82,7 +82,8 @@ import WebPages
 
     @Test func everyFieldOfAQueueHasAFormField() {
         let labels = queueEditors.flatMap(\.auditLabels)
-        let fields = Queue.fieldNames.map(\.value)
+        // The form and the audit log show `no_sla` as a value of `sla_targets`.
+        let fields = Queue.fieldNames.map(\.value).filter { $0 != "no_sla" }
         let missing = fields.filter { name in !labels.contains { $0.isNamed(name) } }
         #expect(missing == [])
     }
