@@ -13,7 +13,8 @@ GUIDE = ["api.md", "webhooks.md"]
 KINDS = {"bool": "boolean", "string": "string", "case": "string", "uint32": "integer", "uint64": "integer", "int64": "integer", "quoted": "string of digits",
          "time": "time", "bytes": "base64", "hex": "hexadecimal", "map": "object of strings"}
 TERMS = ("<p><em>Staff</em> are agents and supervisors. A key that is <em>staff only</em> is hidden from a customer's own token, but not from an "
-         "integration. A case is <em>active</em> until it is closed. The <em>directory</em> holds users, teams, queues and the other things that admins set up.</p>")
+         "integration. A case is <em>active</em> until it is closed. "
+         "The <em>directory</em> holds users, teams, queues and the other things that admins set up.</p>")
 OPERATORS_INTRODUCTION = ('<h1 id="top">Cluster and backups</h1><p>These calls are for operators and their scripts. Most need an admin\'s token. '
                           'They have the same JSON, errors and retries as <a href="/api">the other calls</a>.</p>')
 

@@ -1,8 +1,9 @@
 extension MessageType {
     /// Finds the field that an error names in the request that caused it. The rules of cases and of
     /// the directory know a field's name, but not where a call has put it.
-    /// - Parameter name: a whole path, or its end: `queue`, `fields.plan`, `requester.name`.
-    /// - Parameter request: bytes that this program has decoded before.
+    /// - Parameters:
+    ///   - name: A whole path, or its end: `queue`, `fields.plan`, `requester.name`.
+    ///   - request: Bytes that this program has decoded before.
     /// - Returns: the path from the request's root, such as `transfer_to_queue.queue`. The shortest
     ///   one wins. Nil if the request has no such field.
     package func path(to name: String, in request: [UInt8]) -> String? {

@@ -41,9 +41,9 @@ struct ConnectError: Error {
         self.init(.badRequest, .invalidArgument, kind, field: field, message)
     }
 
-    /// - Parameter request: the call's request. A rule may name something else than one of its
-    ///   fields, such as a setting, and the error then has no field.
-    /// - Parameter bytes: the request, if it was read. An invalid one then has its action as field.
+    /// `request` is the type of the call's request. A rule may name something else than one of its
+    /// fields, such as a setting, and the error then has no field. `bytes` is the request, if it
+    /// was read. An invalid one then has its action as field.
     init(_ error: any Error, of request: MessageType? = nil, in bytes: [UInt8] = []) {
         switch error {
         case let error as ConnectError: self = error

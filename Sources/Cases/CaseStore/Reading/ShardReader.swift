@@ -109,7 +109,7 @@ package struct ShardReader {
     }
 
     /// Returns the oldest undelivered emails and the total number of undelivered emails.
-    /// - Parameter key: the time, case, entry and copy after which the list begins, or empty.
+    /// `key` is the time, case, entry and copy after which the list begins, or empty.
     package func waitingDeliveries(
         after key: [UInt64],
         limit: Int

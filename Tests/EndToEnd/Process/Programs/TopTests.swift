@@ -27,7 +27,9 @@ struct TopTests {
         let groups: [Group]
 
         /// Whether every node answers and has no reason to be not ready.
-        var isEveryNodeReady: Bool { nodes.allSatisfy { $0.answers && $0.not_ready_reasons.isEmpty } }
+        var isEveryNodeReady: Bool {
+            nodes.allSatisfy { $0.answers && $0.not_ready_reasons.isEmpty }
+        }
 
         /// Whether every Raft group has a leader in this sample.
         var hasEveryLeader: Bool {
