@@ -103,7 +103,7 @@ extension ReadWebhookEvent: ShardQuery {
             switch event {
             case .triggered: true
             case .created(let new): new.links.contains { $0.kind == .followUpOf }
-            case .linked: item.action != .link
+            case .linked: item.action != .link || item.via != nil
             case .statusChanged, .assigneeChanged, .queueChanged, .fieldChanged, .tagChanged:
                 isMessage || item.isMacro
             default: false
