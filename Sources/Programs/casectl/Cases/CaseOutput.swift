@@ -105,7 +105,10 @@ extension Session {
     }
 
     static func people(_ requester: Requester) -> String {
-        [requester.name, requester.email, requester.phone, requester.identity.rawValue]
+        let identity = requester.identity.rawValue
+        let contacts = ["mailto:\(requester.email.lowercased())", "tel:\(requester.phone)"]
+        let other = contacts.contains(identity) ? "" : identity
+        return [requester.name, requester.email, requester.phone, other]
             .filter { !$0.isEmpty }
             .joined(separator: ", ")
     }

@@ -51,6 +51,8 @@ extension Session {
                         on: client,
                         options: call
                     )
+                    // The node keeps a queue's addresses in a form of its own.
+                    if after is Queue, let stored = try await read() { after = stored }
                 }
                 let changes = zip(printed(before).members, printed(after).members).filter {
                     $0 != $1
