@@ -594,6 +594,7 @@ that the webhook wants. A webhook wants all, unless you choose some with <code>-
         customers.pop(data[&quot;merged_from&quot;][&quot;id&quot;], None)
 </code></pre>
 <ul>
+<li>A webhook with a user leaves out that user's own changes, so after each call of yours, apply the change to your copy, or read it with <a href="#Cases/Get"><code>Cases/Get</code></a> or <a href="#Customers/Get"><code>Customers/Get</code></a>.</li>
 <li>Create your copy from any event. A case may be older than the webhook, or come back from the Trash or from another team.</li>
 <li><strong>Erase what we erase.</strong> The two <code>erased</code> types are sent even if the webhook's user no longer sees the case. Events that still waited are dropped.</li>
 <li>If a case has got another customer, and the former one has been erased before the event is sent, <code>previous</code> has no <code>requester</code>.</li>
