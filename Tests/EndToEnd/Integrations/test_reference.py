@@ -140,5 +140,7 @@ def test_generated_requests_find_no_server_error(cluster, env, document, seconds
     words = [TOOLS / "schemathesis", "run", env["DESK"] + document, "--url", env["DESK"], "--seed", str(SEED), "--max-time", str(seconds),
              "--header", f"Authorization: Bearer {Api(cluster, 'sam').token}", "--checks", "not_a_server_error,response_schema_conformance",
              "--exclude-path-regex", r"Backups/Create|Node$", "--suppress-health-check", "all", "--request-timeout", "90"]
-    assert subprocess.call(words, cwd=cluster.work, env=env | {"SCHEMATHESIS_HOOKS": str(HERE / "real_cases.py"), "CASES": " ".join(cases)}) == 0
+    caller = ["sam", *(token["id"] for token in Api(cluster, "sam")("Directory/ListTokens")["tokens"] if token["user"] == "sam")]
+    hooks = {"SCHEMATHESIS_HOOKS": str(HERE / "real_cases.py"), "CASES": " ".join(cases), "CALLER": " ".join(caller)}
+    assert subprocess.call(words, cwd=cluster.work, env=env | hooks) == 0
     assert Api(cluster, "sam")("Directory/Me")["admin"]
