@@ -598,7 +598,7 @@ that the webhook wants. A webhook wants all, unless you choose some with <code>-
 <li>Create your copy from any event. A case may be older than the webhook, or come back from the Trash or from another team.</li>
 <li><strong>Erase what we erase.</strong> The two <code>erased</code> types are sent even if the webhook's user no longer sees the case. Events that still waited are dropped.</li>
 <li>If a case has got another customer, and the former one has been erased before the event is sent, <code>previous</code> has no <code>requester</code>.</li>
-<li>You may key your copy by <code>external_id</code> instead. It is the one value that outlives an erasure, and only in these events: keep personal data out of it.</li>
+<li>You may key your copy by <code>external_id</code> instead. It is the one value that outlives an erasure, so keep personal data out of it.</li>
 <li>A customer without a profile has their identity as their ID, and an erasure can't keep that. Their <code>customer.erased</code> has the ID <code>sha256:</code>
 and the identity's SHA-256 in hexadecimal. It is dropped if it can't be sent within the setting <code>feed-retention</code>, by default a week.</li>
 <li>An entry of the kind <code>redaction</code> says that a supervisor has removed text or an attachment. If you keep entries, read them again with <a href="#Cases/ListEntries"><code>Cases/ListEntries</code></a>.</li>
