@@ -31,7 +31,7 @@ def test_a_drained_node_leads_nothing_and_unsafe_drains_are_refused(rig):
     assert [one["node_id"] for one in status["nodes"] if one["drained"]] == [node]
     assert not rig.probe(node, "readyz") and rig.probe(node, "livez")
     changes = rig.ctl("admin", "audit", "list")
-    assert "drained" in str(changes[0]) and "'after': 'supervisor'" in str(changes), changes
+    assert "drained" in str(changes[0]) and "'new_value': 'supervisor'" in str(changes), changes
     rig.refuses(f"node {node} is drained", "admin", "node", "drain", str(other))
     rig.ctl("admin", "node", "undrain", str(node))
     rig.await_ready()
