@@ -181,16 +181,16 @@ package final class ClockExchange: Sendable {
         let isOff = if case .off = verdict { true } else { false }
         switch verdict {
         // No majority of the clocks agrees on the time. Keep using the result of the last
-        // comparison. If there is none, guess the time once.
+        // comparison. If there is none, guess the time, and again if a log disproves the guess.
         case .unsettled(let clocks):
             transferTargets.set([])
-            guard !state.withLock({ $0.hasCompared }) else { return }
+            guard !state.withLock({ $0.hasCompared }) || clock.hasGuessedWrong else { return }
             let floor = clock.floor
             guard let guess = ClockSkewCheck.guess(among: clocks, wall: wall, floor: floor) else {
                 return
             }
             state.withLock { state in
-                clock.follow(median: guess, wall: wall, monotonic: monotonic)
+                clock.follow(median: guess, wall: wall, monotonic: monotonic, isGuess: true)
                 (state.offset, state.hasCompared) = (guess, true)
             }
         case .sound(let median), .off(let median):

@@ -53,6 +53,8 @@ package final class SystemClock: Sendable {
     private struct Median {
         var time: Timestamp
         var monotonic: Int64
+        /// True if no majority of the clocks agreed, so that one was chosen by the logs' time.
+        var isGuess: Bool
 
         func now(_ monotonic: Int64) -> Timestamp {
             time + TimeSpan(milliseconds: monotonic - self.monotonic)
@@ -160,9 +162,26 @@ package final class SystemClock: Sendable {
     /// simultaneous readings of the local clocks, and `median` is the offset to add to `wall`.
     /// Until the next comparison, time advances with the monotonic clock and ignores the local wall
     /// clock.
-    package func follow(median: TimeSpan, wall: Timestamp, monotonic: Int64) {
-        state.withLock { $0.median = Median(time: wall + median, monotonic: monotonic) }
+    package func follow(median: TimeSpan, wall: Timestamp, monotonic: Int64, isGuess: Bool = false)
+    {
+        let median = Median(time: wall + median, monotonic: monotonic, isGuess: isGuess)
+        state.withLock { $0.median = median }
         isTrusted.store(true, ordering: .relaxed)
+    }
+
+    /// Tells the clock the latest timestamp that a replica has applied. Until a majority of the
+    /// clocks has agreed, these timestamps are the only evidence against a clock that is behind.
+    func noteApplied(_ time: @autoclosure () -> Timestamp) {
+        if !mayLead || state.withLock({ $0.median?.isGuess == true }) { raise(to: time()) }
+    }
+
+    /// Whether the time was guessed, and a log has since shown a later one.
+    var hasGuessedWrong: Bool {
+        state.withLock { state in
+            guard let median = state.median, median.isGuess else { return false }
+            let behind = state.keeper.floor - median.now(machine.monotonicMilliseconds())
+            return behind.milliseconds > ClockSkewCheck.boundMilliseconds
+        }
     }
 
     /// Switches to the local clock, because there are no other members to compare with.

@@ -50,6 +50,22 @@ import Testing
         try group.close()
     }
 
+    /// A node that starts with an empty store, as after a power cut, must not choose a clock that is
+    /// behind its log.
+    @Test func aFollowerTellsAnUncheckedClockTheTimeOfItsLog() async throws {
+        let group = try ReplicaGroup(founders: [1, 2, 3])
+        _ = try await group.claim()
+        try await group.expectEqual([1, 2, 3])
+        let host = try group.node(try await follower(of: group)).host
+        let applied = host.machine.time
+        try #require(applied > .zero)
+        host.clock.awaitComparison()
+        let deadline = ContinuousClock.now + .seconds(20)
+        while host.clock.floor < applied, ContinuousClock.now < deadline { await Task.yield() }
+        #expect(host.clock.floor >= applied)
+        try group.close()
+    }
+
     @Test func aFollowerThatWasAwayCatchesUpByTheLog() async throws {
         let group = try ReplicaGroup(founders: [1, 2, 3])
         _ = try await group.claim()

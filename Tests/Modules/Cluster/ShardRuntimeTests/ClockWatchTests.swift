@@ -336,6 +336,17 @@ private func off(_ median: Int64) -> ClockSkewResult { .off(median: .init(millis
         #expect(clock.alarm > .seconds(50) && clock.alarm <= .seconds(60))
     }
 
+    @Test(arguments: [true, false]) func onlyAGuessIsDisprovedByALaterLog(isGuess: Bool) {
+        let clock = SystemClock(floor: .zero, isAlone: false)
+        let (wall, monotonic) = (SystemClock.wall(), SystemClock.monotonicMilliseconds())
+        clock.follow(median: .seconds(-1_800), wall: wall, monotonic: monotonic, isGuess: isGuess)
+        #expect(!clock.hasGuessedWrong)
+        clock.noteApplied(wall)
+        #expect(clock.hasGuessedWrong == isGuess)
+        clock.follow(median: zero, wall: wall, monotonic: monotonic, isGuess: isGuess)
+        #expect(!clock.hasGuessedWrong)
+    }
+
     @Test func aNodeAloneKeepsItsTime() {
         let clock = SystemClock(floor: .zero)
         let ahead = follow(clock, ahead: .seconds(5))
