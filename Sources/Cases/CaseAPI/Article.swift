@@ -8,6 +8,13 @@ extension Article {
     /// The maximum size of one example question in bytes.
     public static let questionBytesMax = RequestLimits.lineBytesMax
 
+    /// Stands between the levels of a category, as in `Billing / Refunds`.
+    public static let categorySeparator = " / "
+    /// The maximum number of a category's levels.
+    public static let categoryLevelsMax = 6
+    /// The highest position.
+    public static let positionMax: UInt32 = 1_000_000
+
     /// The letters from U+00E0 to U+00FF without their accents.
     private static let unaccented = Array("aaaaaaaceeeeiiiidnooooo-ouuuuyty".unicodeScalars)
 
@@ -38,6 +45,11 @@ extension Article {
     /// Returns whether `text` can be an article's name.
     public static func isName(_ text: String) -> Bool {
         (1...nameBytesMax).contains(text.utf8.count) && text.utf8.allSatisfy(isNameByte)
+    }
+
+    /// Sorts articles as the help center does: by position, and then those without one by title.
+    package static func orderKey(position: UInt32, title: String) -> (UInt32, String) {
+        (position == 0 ? .max : position, title.lowercased())
     }
 
     private static func isNameByte(_ byte: UInt8) -> Bool {

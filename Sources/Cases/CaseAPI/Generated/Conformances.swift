@@ -10,6 +10,8 @@ extension AssistantListRequest: PagedRequest {}
 
 extension AssistedCasesRequest: PagedRequest {}
 
+extension BrowsePublicArticlesRequest: PagedRequest {}
+
 extension BulkRequest: KeyedRequest {}
 
 extension CreateRequest: KeyedRequest {}

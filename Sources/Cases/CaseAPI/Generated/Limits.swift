@@ -17,7 +17,7 @@ package enum RequestLimits {
     package static let urlBytesMax = 2048
     package static let valueBytesMax = 4096
     package static let savedReplyBytesMax = 8192
-    package static let articleBytesMax = 16384
+    package static let articleBytesMax = 65536
     package static let tokenBytesMax = 16384
     package static let textBytesMax = 262144
     package static let logoBytesMax = 262144
@@ -66,13 +66,15 @@ extension Article {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.slug.utf8.count, "slug", max: 100)
         try LimitCheck.size(self.title.utf8.count, "title", max: 256)
-        try LimitCheck.size(self.text.utf8.count, "text", max: 16384)
+        try LimitCheck.size(self.text.utf8.count, "text", max: 65536)
         try LimitCheck.size(self.language.utf8.count, "language", max: 35)
         try LimitCheck.items(self.questions.count, "questions", max: 1000)
         try LimitCheck.sizes(self.questions, "questions", max: 1024) { $0.utf8.count }
         try LimitCheck.size(self.updatedBy.utf8.count, "updated_by", max: 320)
         try LimitCheck.size(self.updatedByName.utf8.count, "updated_by_name", max: 320)
         try LimitCheck.time(self.updatedAtMs, "updated_at")
+        try LimitCheck.size(self.category.utf8.count, "category", max: 256)
+        try LimitCheck.size(self.externalID.utf8.count, "external_id", max: 320)
     }
 }
 
@@ -149,6 +151,13 @@ extension Brand {
         try LimitCheck.size(self.color.utf8.count, "color", max: 320)
         try LimitCheck.size(self.logo.utf8.count, "logo", max: 2048)
         try LimitCheck.size(self.website.utf8.count, "website", max: 2048)
+    }
+}
+
+extension BrowsePublicArticlesRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.category.utf8.count, "category", max: 1024)
+        try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
     }
 }
 
@@ -507,6 +516,7 @@ extension ListOutboxRequest {
 extension ListPublicArticlesRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
+        try LimitCheck.size(self.externalID.utf8.count, "external_id", max: 320)
     }
 }
 

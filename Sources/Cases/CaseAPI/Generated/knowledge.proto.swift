@@ -2,73 +2,169 @@
 
 import Primitives
 
-/// An answer to a question that customers ask. There can be 500.
-public struct Article: Hashable, Sendable, CallMessage {
+/// An answer to a question that customers ask. There can be 2,000, whose texts and example questions
+/// have 32 MiB together.
+public struct Article: Hashable, Sendable, CallMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var slug: String = ""
+        internal var title: String = ""
+        internal var text: String = ""
+        internal var language: String = ""
+        internal var `public`: Bool = false
+        internal var aiApproved: Bool = false
+        internal var questions: [String] = []
+        internal var version: UInt64 = 0
+        internal var updatedBy: String = ""
+        internal var updatedByName: String = ""
+        internal var updatedAtMs: Int64 = 0
+        internal var questionCount: UInt32 = 0
+        internal var textBytes: UInt32 = 0
+        internal var category: String = ""
+        internal var position: UInt32 = 0
+        internal var externalID: String = ""
+
+        internal init() {}
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(102, self.externalID)
+            writer.plain(101, self.position)
+            writer.plain(100, self.category)
+            writer.plain(13, self.textBytes)
+            writer.plain(12, self.questionCount)
+            writer.plain(11, self.updatedAtMs)
+            writer.plain(10, self.updatedByName)
+            writer.plain(9, self.updatedBy)
+            writer.plain(8, self.version)
+            writer.repeated(7, self.questions)
+            writer.plain(6, self.aiApproved)
+            writer.plain(5, self.public)
+            writer.plain(4, self.language)
+            writer.plain(3, self.text)
+            writer.plain(2, self.title)
+            writer.plain(1, self.slug)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.slug = try reader.plain(1)
+            self.title = try reader.plain(2)
+            self.text = try reader.plain(3)
+            self.language = try reader.plain(4)
+            self.public = try reader.plain(5)
+            self.aiApproved = try reader.plain(6)
+            self.questions = try reader.repeated(7)
+            self.version = try reader.plain(8)
+            self.updatedBy = try reader.plain(9)
+            self.updatedByName = try reader.plain(10)
+            self.updatedAtMs = try reader.plain(11)
+            self.questionCount = try reader.plain(12)
+            self.textBytes = try reader.plain(13)
+            self.category = try reader.plain(100)
+            self.position = try reader.plain(101)
+            self.externalID = try reader.plain(102)
+        }
+    }
+
+    var box: Box<Fields>
+
     /// Identifies the article, also in URLs: at most 100 of the characters a to z, 0 to 9, `-` and
     /// `_`.
-    public var slug: String = ""
+    public var slug: String {
+        get { box.value.slug }
+        _modify { Box.makeUnique(&box); yield &box.value.slug }
+    }
     /// The title, on one line of at most 256 bytes.
-    public var title: String = ""
-    /// The text in Markdown, at most 16,384 bytes.
-    public var text: String = ""
+    public var title: String {
+        get { box.value.title }
+        _modify { Box.makeUnique(&box); yield &box.value.title }
+    }
+    /// The text in Markdown, at most 65,536 bytes.
+    public var text: String {
+        get { box.value.text }
+        _modify { Box.makeUnique(&box); yield &box.value.text }
+    }
     /// The language as a code, such as `sv` or `pt-BR`.
-    public var language: String = ""
+    public var language: String {
+        get { box.value.language }
+        _modify { Box.makeUnique(&box); yield &box.value.language }
+    }
     /// True if anybody may read the title and the text. Otherwise the article is internal.
-    public var `public`: Bool = false
+    public var `public`: Bool {
+        get { box.value.public }
+        _modify { Box.makeUnique(&box); yield &box.value.public }
+    }
     /// True if the AI agent may offer the article. It must then be public and have a text.
-    public var aiApproved: Bool = false
+    public var aiApproved: Bool {
+        get { box.value.aiApproved }
+        _modify { Box.makeUnique(&box); yield &box.value.aiApproved }
+    }
     /// Example questions that the article answers. They improve matching, and customers never see them.
-    /// At most 1,000 of 1,024 bytes each, and 32,768 bytes together with the text.
-    public var questions: [String] = []
+    /// At most 1,000 of 1,024 bytes each, and 32,768 bytes together.
+    public var questions: [String] {
+        get { box.value.questions }
+        _modify { Box.makeUnique(&box); yield &box.value.questions }
+    }
     /// Starts at 1, and every change increases it by one. In `Put`, the version that the caller read:
     /// the call fails with the kind `directory-changed` if the article has another. 0 disables the check.
-    public var version: UInt64 = 0
+    public var version: UInt64 {
+        get { box.value.version }
+        _modify { Box.makeUnique(&box); yield &box.value.version }
+    }
     /// The user name of this version's author. Null for a sample.
-    public var updatedBy: String = ""
+    public var updatedBy: String {
+        get { box.value.updatedBy }
+        _modify { Box.makeUnique(&box); yield &box.value.updatedBy }
+    }
     /// The author's display name.
-    public var updatedByName: String = ""
+    public var updatedByName: String {
+        get { box.value.updatedByName }
+        _modify { Box.makeUnique(&box); yield &box.value.updatedByName }
+    }
     /// The time at which this version was written.
-    package var updatedAtMs: Int64 = 0
+    package var updatedAtMs: Int64 {
+        get { box.value.updatedAtMs }
+        _modify { Box.makeUnique(&box); yield &box.value.updatedAtMs }
+    }
     /// The number of example questions, also where they are left out.
-    public var questionCount: UInt32 = 0
+    public var questionCount: UInt32 {
+        get { box.value.questionCount }
+        _modify { Box.makeUnique(&box); yield &box.value.questionCount }
+    }
     /// The size of the text in bytes, also where it is left out.
-    public var textBytes: UInt32 = 0
-
-    public init() {}
-
-    public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(13, self.textBytes)
-        writer.plain(12, self.questionCount)
-        writer.plain(11, self.updatedAtMs)
-        writer.plain(10, self.updatedByName)
-        writer.plain(9, self.updatedBy)
-        writer.plain(8, self.version)
-        writer.repeated(7, self.questions)
-        writer.plain(6, self.aiApproved)
-        writer.plain(5, self.public)
-        writer.plain(4, self.language)
-        writer.plain(3, self.text)
-        writer.plain(2, self.title)
-        writer.plain(1, self.slug)
+    public var textBytes: UInt32 {
+        get { box.value.textBytes }
+        _modify { Box.makeUnique(&box); yield &box.value.textBytes }
+    }
+    /// The category in the help center, such as `Billing`. A slash between two spaces begins a
+    /// subcategory, as in `Billing / Refunds`. At most 6 levels and 256 bytes. Null for none.
+    public var category: String {
+        get { box.value.category }
+        _modify { Box.makeUnique(&box); yield &box.value.category }
+    }
+    /// The article's position in the help center, from 1 to 1,000,000, lowest first. Articles with 0
+    /// follow, by title. A category stands where its first article does.
+    public var position: UInt32 {
+        get { box.value.position }
+        _modify { Box.makeUnique(&box); yield &box.value.position }
+    }
+    /// The article's ID in the system that it was imported from. `/hc/LOCALE/articles/ID` redirects
+    /// to a public article with this ID. The translations of an article may share one.
+    public var externalID: String {
+        get { box.value.externalID }
+        _modify { Box.makeUnique(&box); yield &box.value.externalID }
     }
 
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.slug = try reader.plain(1)
-        self.title = try reader.plain(2)
-        self.text = try reader.plain(3)
-        self.language = try reader.plain(4)
-        self.public = try reader.plain(5)
-        self.aiApproved = try reader.plain(6)
-        self.questions = try reader.repeated(7)
-        self.version = try reader.plain(8)
-        self.updatedBy = try reader.plain(9)
-        self.updatedByName = try reader.plain(10)
-        self.updatedAtMs = try reader.plain(11)
-        self.questionCount = try reader.plain(12)
-        self.textBytes = try reader.plain(13)
+    public init(
+    ) {
+        box = Box(Fields())
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "slug", 2: "title", 3: "text", 4: "language", 5: "public", 6: "ai_approved", 7: "questions", 8: "version", 9: "updated_by", 10: "updated_by_name", 11: "updated_at", 12: "question_count", 13: "text_bytes"] }
+    public func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "slug", 2: "title", 3: "text", 4: "language", 5: "public", 6: "ai_approved", 7: "questions", 8: "version", 9: "updated_by", 10: "updated_by_name", 11: "updated_at", 12: "question_count", 13: "text_bytes", 100: "category", 101: "position", 102: "external_id"] }
 }
 
 /// A request for one article.
@@ -95,8 +191,9 @@ public struct GetArticleRequest: Hashable, Sendable, CallMessage {
 
 /// A request for the list of articles.
 public struct ListArticlesRequest: Hashable, Sendable, CallMessage {
-    /// Lists only the articles that have all these words, or parts of words, in their name, title, text
-    /// or example questions. Letter case and accents are ignored. Only the first 8 words count.
+    /// Lists only the articles that have all these words, or parts of words, in their slug, title,
+    /// category, text or example questions. Letter case and accents are ignored. Only the first 8
+    /// words count.
     public var query: String = ""
     /// The page size, from 1 to 500. The default is 100.
     public var pageSize: UInt32 = 0
@@ -195,64 +292,32 @@ public struct ArticleVersionsResponse: Hashable, Sendable, CallMessage {
 }
 
 /// Adds or replaces an article.
-public struct PutArticleRequest: Hashable, Sendable, CallMessage, CustomReflectable {
-    struct Fields: Hashable, Sendable {
-        internal var idempotencyKey: String = ""
-        internal var article: Article = .init()
-        internal var createOnly: Bool = false
-        internal var renameFrom: String = ""
-
-        internal init() {}
-
-        internal func writeFields(to writer: inout ProtoWriter) {
-            writer.plain(5, self.renameFrom)
-            writer.plain(3, self.createOnly)
-            writer.unlessEmpty(2, self.article)
-            writer.plain(1, self.idempotencyKey)
-        }
-
-        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-            self.idempotencyKey = try reader.plain(1)
-            if let value: Article = try reader.optional(2) { self.article = value }
-            self.createOnly = try reader.plain(3)
-            self.renameFrom = try reader.plain(5)
-        }
-    }
-
-    var box: Box<Fields>
-
+public struct PutArticleRequest: Hashable, Sendable, CallMessage {
     /// Makes retries safe: the same request with the same key takes effect once.
-    public var idempotencyKey: String {
-        get { box.value.idempotencyKey }
-        _modify { Box.makeUnique(&box); yield &box.value.idempotencyKey }
-    }
+    public var idempotencyKey: String = ""
     /// The complete article.
-    public var article: Article {
-        get { box.value.article }
-        _modify { Box.makeUnique(&box); yield &box.value.article }
-    }
+    public var article: Article = .init()
     /// If true, the call fails with the kind `exists` if the name is taken.
-    public var createOnly: Bool {
-        get { box.value.createOnly }
-        _modify { Box.makeUnique(&box); yield &box.value.createOnly }
-    }
+    public var createOnly: Bool = false
     /// The article's present name. It must exist, and can't get another name, because links in sent
     /// replies hold it. Change `title` instead.
-    public var renameFrom: String {
-        get { box.value.renameFrom }
-        _modify { Box.makeUnique(&box); yield &box.value.renameFrom }
+    public var renameFrom: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.renameFrom)
+        writer.plain(3, self.createOnly)
+        writer.unlessEmpty(2, self.article)
+        writer.plain(1, self.idempotencyKey)
     }
 
-    public init(
-    ) {
-        box = Box(Fields())
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.idempotencyKey = try reader.plain(1)
+        if let value: Article = try reader.optional(2) { self.article = value }
+        self.createOnly = try reader.plain(3)
+        self.renameFrom = try reader.plain(5)
     }
-
-    public func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
-    public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
-    public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
-    public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "article", 3: "create_only", 5: "rename_from"] }
 }

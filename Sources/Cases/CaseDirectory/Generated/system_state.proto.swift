@@ -848,22 +848,170 @@ package struct LogoRecord: Hashable, Sendable, ProtoMessage {
 }
 
 /// An article of the knowledge base. See `v1.Article` for the fields.
-package struct ArticleRecord: Hashable, Sendable, ProtoMessage {
-    package var name: String
-    package var title: String
-    package var text: String
-    package var language: String
-    package var isPublic: Bool
-    package var aiApproved: Bool
+package struct ArticleRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var name: String
+        internal var title: String
+        internal var text: String
+        internal var language: String
+        internal var isPublic: Bool
+        internal var aiApproved: Bool
+        internal var questions: [String]
+        internal var version: UInt64
+        internal var updatedBy: UserID?
+        internal var updatedAt: Timestamp
+        internal var textVersions: [UInt64]
+        internal var category: String
+        internal var position: UInt32
+        internal var externalID: String
+
+        internal init(
+            name: String = "",
+            title: String = "",
+            text: String = "",
+            language: String = "",
+            isPublic: Bool = false,
+            aiApproved: Bool = false,
+            questions: [String] = [],
+            version: UInt64 = 0,
+            updatedBy: UserID? = nil,
+            updatedAt: Timestamp = .zero,
+            textVersions: [UInt64] = [],
+            category: String = "",
+            position: UInt32 = 0,
+            externalID: String = ""
+        ) {
+            self.name = name
+            self.title = title
+            self.text = text
+            self.language = language
+            self.isPublic = isPublic
+            self.aiApproved = aiApproved
+            self.questions = questions
+            self.version = version
+            self.updatedBy = updatedBy
+            self.updatedAt = updatedAt
+            self.textVersions = textVersions
+            self.category = category
+            self.position = position
+            self.externalID = externalID
+        }
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(102, self.externalID)
+            writer.plain(101, self.position)
+            writer.plain(100, self.category)
+            writer.repeated(11, self.textVersions)
+            writer.plain(10, self.updatedAt)
+            writer.optional(9, self.updatedBy)
+            writer.plain(8, self.version)
+            writer.repeated(7, self.questions)
+            writer.plain(6, self.aiApproved)
+            writer.plain(5, self.isPublic)
+            writer.plain(4, self.language)
+            writer.plain(3, self.text)
+            writer.plain(2, self.title)
+            writer.plain(1, self.name)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.name = try reader.plain(1)
+            self.title = try reader.plain(2)
+            self.text = try reader.plain(3)
+            self.language = try reader.plain(4)
+            self.isPublic = try reader.plain(5)
+            self.aiApproved = try reader.plain(6)
+            self.questions = try reader.repeated(7)
+            self.version = try reader.plain(8)
+            self.updatedBy = try reader.optional(9)
+            self.updatedAt = try reader.plain(10)
+            self.textVersions = try reader.repeated(11)
+            self.category = try reader.plain(100)
+            self.position = try reader.plain(101)
+            self.externalID = try reader.plain(102)
+        }
+
+        internal static func == (left: Self, right: Self) -> Bool {
+            guard left.name.hasSameBytes(as: right.name) else { return false }
+            guard left.title.hasSameBytes(as: right.title) else { return false }
+            guard left.text.hasSameBytes(as: right.text) else { return false }
+            guard left.language.hasSameBytes(as: right.language) else { return false }
+            guard left.isPublic == right.isPublic else { return false }
+            guard left.aiApproved == right.aiApproved else { return false }
+            guard left.questions.hasSameBytes(as: right.questions) else { return false }
+            guard left.version == right.version else { return false }
+            guard left.updatedBy == right.updatedBy else { return false }
+            guard left.updatedAt == right.updatedAt else { return false }
+            guard left.textVersions == right.textVersions else { return false }
+            guard left.category.hasSameBytes(as: right.category) else { return false }
+            guard left.position == right.position else { return false }
+            guard left.externalID.hasSameBytes(as: right.externalID) else { return false }
+            return true
+        }
+    }
+
+    var box: Box<Fields>
+
+    package var name: String {
+        get { box.value.name }
+        _modify { Box.makeUnique(&box); yield &box.value.name }
+    }
+    package var title: String {
+        get { box.value.title }
+        _modify { Box.makeUnique(&box); yield &box.value.title }
+    }
+    package var text: String {
+        get { box.value.text }
+        _modify { Box.makeUnique(&box); yield &box.value.text }
+    }
+    package var language: String {
+        get { box.value.language }
+        _modify { Box.makeUnique(&box); yield &box.value.language }
+    }
+    package var isPublic: Bool {
+        get { box.value.isPublic }
+        _modify { Box.makeUnique(&box); yield &box.value.isPublic }
+    }
+    package var aiApproved: Bool {
+        get { box.value.aiApproved }
+        _modify { Box.makeUnique(&box); yield &box.value.aiApproved }
+    }
     /// Each on one line, unique, in the order of their addition.
-    package var questions: [String]
+    package var questions: [String] {
+        get { box.value.questions }
+        _modify { Box.makeUnique(&box); yield &box.value.questions }
+    }
     /// In a command: the version that the article must have, or 0 for any.
-    package var version: UInt64
+    package var version: UInt64 {
+        get { box.value.version }
+        _modify { Box.makeUnique(&box); yield &box.value.version }
+    }
     /// Nil if the cluster wrote this version.
-    package var updatedBy: UserID?
-    package var updatedAt: Timestamp
+    package var updatedBy: UserID? {
+        get { box.value.updatedBy }
+        _modify { Box.makeUnique(&box); yield &box.value.updatedBy }
+    }
+    package var updatedAt: Timestamp {
+        get { box.value.updatedAt }
+        _modify { Box.makeUnique(&box); yield &box.value.updatedAt }
+    }
     /// The latest versions that brought a new title or text, oldest first. Ignored in a command.
-    package var textVersions: [UInt64]
+    package var textVersions: [UInt64] {
+        get { box.value.textVersions }
+        _modify { Box.makeUnique(&box); yield &box.value.textVersions }
+    }
+    package var category: String {
+        get { box.value.category }
+        _modify { Box.makeUnique(&box); yield &box.value.category }
+    }
+    package var position: UInt32 {
+        get { box.value.position }
+        _modify { Box.makeUnique(&box); yield &box.value.position }
+    }
+    package var externalID: String {
+        get { box.value.externalID }
+        _modify { Box.makeUnique(&box); yield &box.value.externalID }
+    }
 
     package init(
         name: String = "",
@@ -876,63 +1024,19 @@ package struct ArticleRecord: Hashable, Sendable, ProtoMessage {
         version: UInt64 = 0,
         updatedBy: UserID? = nil,
         updatedAt: Timestamp = .zero,
-        textVersions: [UInt64] = []
+        textVersions: [UInt64] = [],
+        category: String = "",
+        position: UInt32 = 0,
+        externalID: String = ""
     ) {
-        self.name = name
-        self.title = title
-        self.text = text
-        self.language = language
-        self.isPublic = isPublic
-        self.aiApproved = aiApproved
-        self.questions = questions
-        self.version = version
-        self.updatedBy = updatedBy
-        self.updatedAt = updatedAt
-        self.textVersions = textVersions
+        box = Box(Fields(name: name, title: title, text: text, language: language, isPublic: isPublic, aiApproved: aiApproved, questions: questions, version: version, updatedBy: updatedBy, updatedAt: updatedAt, textVersions: textVersions, category: category, position: position, externalID: externalID))
     }
 
-    package func writeFields(to writer: inout ProtoWriter) {
-        writer.repeated(11, self.textVersions)
-        writer.plain(10, self.updatedAt)
-        writer.optional(9, self.updatedBy)
-        writer.plain(8, self.version)
-        writer.repeated(7, self.questions)
-        writer.plain(6, self.aiApproved)
-        writer.plain(5, self.isPublic)
-        writer.plain(4, self.language)
-        writer.plain(3, self.text)
-        writer.plain(2, self.title)
-        writer.plain(1, self.name)
-    }
-
-    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.name = try reader.plain(1)
-        self.title = try reader.plain(2)
-        self.text = try reader.plain(3)
-        self.language = try reader.plain(4)
-        self.isPublic = try reader.plain(5)
-        self.aiApproved = try reader.plain(6)
-        self.questions = try reader.repeated(7)
-        self.version = try reader.plain(8)
-        self.updatedBy = try reader.optional(9)
-        self.updatedAt = try reader.plain(10)
-        self.textVersions = try reader.repeated(11)
-    }
-
-    package static func == (left: Self, right: Self) -> Bool {
-        guard left.name.hasSameBytes(as: right.name) else { return false }
-        guard left.title.hasSameBytes(as: right.title) else { return false }
-        guard left.text.hasSameBytes(as: right.text) else { return false }
-        guard left.language.hasSameBytes(as: right.language) else { return false }
-        guard left.isPublic == right.isPublic else { return false }
-        guard left.aiApproved == right.aiApproved else { return false }
-        guard left.questions.hasSameBytes(as: right.questions) else { return false }
-        guard left.version == right.version else { return false }
-        guard left.updatedBy == right.updatedBy else { return false }
-        guard left.updatedAt == right.updatedAt else { return false }
-        guard left.textVersions == right.textVersions else { return false }
-        return true
-    }
+    package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 }
 
 /// An account in the directory: a staff member, an AI agent, an admin, an intake channel or a

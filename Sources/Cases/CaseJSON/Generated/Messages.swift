@@ -312,9 +312,12 @@ extension LoadResponse: APIMessage { package static var messageName: Substring {
 extension UpgradeRequest: APIMessage { package static var messageName: Substring { "UpgradeRequest" } }
 extension UpgradeResponse: APIMessage { package static var messageName: Substring { "UpgradeResponse" } }
 extension ListPublicArticlesRequest: APIMessage { package static var messageName: Substring { "ListPublicArticlesRequest" } }
+extension BrowsePublicArticlesRequest: APIMessage { package static var messageName: Substring { "BrowsePublicArticlesRequest" } }
 extension SearchPublicArticlesRequest: APIMessage { package static var messageName: Substring { "SearchPublicArticlesRequest" } }
 extension ReadPublicArticleRequest: APIMessage { package static var messageName: Substring { "ReadPublicArticleRequest" } }
 extension PublicArticles: APIMessage { package static var messageName: Substring { "PublicArticles" } }
+extension PublicCategory: APIMessage { package static var messageName: Substring { "PublicCategory" } }
+extension ArticleHeading: APIMessage { package static var messageName: Substring { "ArticleHeading" } }
 extension PublicArticle: APIMessage { package static var messageName: Substring { "PublicArticle" } }
 extension SubmitRequest: APIMessage { package static var messageName: Substring { "SubmitRequest" } }
 extension SubmitResponse: APIMessage { package static var messageName: Substring { "SubmitResponse" } }

@@ -347,9 +347,12 @@ message LoadResponse
 message UpgradeRequest
 message UpgradeResponse
 message ListPublicArticlesRequest
+message BrowsePublicArticlesRequest
 message SearchPublicArticlesRequest
 message ReadPublicArticleRequest
 message PublicArticles
+message PublicCategory
+message ArticleHeading
 message PublicArticle
 message SubmitRequest
 message SubmitResponse
@@ -1815,6 +1818,10 @@ field UpgradeRequest 1 idempotency_key string nullable
 field UpgradeRequest 2 version uint32 required
 field ListPublicArticlesRequest 1 page_size uint32
 field ListPublicArticlesRequest 2 page_token string nullable
+field ListPublicArticlesRequest 3 external_id string nullable
+field BrowsePublicArticlesRequest 1 category string nullable
+field BrowsePublicArticlesRequest 2 page_size uint32
+field BrowsePublicArticlesRequest 3 page_token string nullable
 field SearchPublicArticlesRequest 1 query string required
 field SearchPublicArticlesRequest 2 page_size uint32
 field SearchPublicArticlesRequest 3 page_token string nullable
@@ -1826,12 +1833,25 @@ field PublicArticles 3 language string nullable
 field PublicArticles 4 widget string nullable
 field PublicArticles 6 email string nullable
 field PublicArticles 232 brand Brand
+field PublicArticles 100 categories PublicCategory list
+field PublicArticles 101 breadcrumb PublicCategory list
+field PublicArticles 102 public_url string nullable
+field PublicCategory 1 slug string required
+field PublicCategory 2 name string required
+field PublicCategory 3 article_count uint32
+field PublicCategory 4 articles PublicArticle list
+field ArticleHeading 1 text string required
+field ArticleHeading 2 anchor string required
 field PublicArticle 1 slug string required
 field PublicArticle 2 title string required
 field PublicArticle 3 language string nullable
 field PublicArticle 4 excerpt string nullable
 field PublicArticle 5 text string required
 field PublicArticle 6 is_sample bool
+field PublicArticle 100 category string nullable
+field PublicArticle 101 updated_at time
+field PublicArticle 102 html string nullable
+field PublicArticle 103 headings ArticleHeading list
 field SubmitRequest 1 email bytes optional nullable oneof=contact
 field SubmitRequest 2 chat bytes optional nullable oneof=contact
 field SubmitRequest 3 call bytes optional nullable oneof=contact
@@ -1865,6 +1885,9 @@ field Article 10 updated_by_name string nullable read-only
 field Article 11 updated_at time read-only
 field Article 12 question_count uint32 read-only
 field Article 13 text_bytes uint32 read-only
+field Article 100 category string nullable
+field Article 101 position uint32
+field Article 102 external_id string nullable
 field GetArticleRequest 1 slug string required
 field GetArticleRequest 2 version uint64
 field ListArticlesRequest 1 query string nullable
@@ -2063,6 +2086,7 @@ method /casecluster.v1.Cluster/Load LoadRequest LoadResponse public
 method /casecluster.v1.Cluster/ConfirmClock ConfirmClockRequest ConfirmClockResponse public
 method /casecluster.v1.Cluster/Upgrade UpgradeRequest UpgradeResponse public
 method /casecluster.v1.HelpCenter/List ListPublicArticlesRequest PublicArticles public
+method /casecluster.v1.HelpCenter/Browse BrowsePublicArticlesRequest PublicArticles public
 method /casecluster.v1.HelpCenter/Search SearchPublicArticlesRequest PublicArticles public
 method /casecluster.v1.HelpCenter/Read ReadPublicArticleRequest PublicArticles public
 method /casecluster.v1.HelpCenter/GetLogo GetLogoRequest Logo public

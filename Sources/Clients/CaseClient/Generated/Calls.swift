@@ -1969,17 +1969,35 @@ extension CaseClient {
     public struct HelpCenter: Sendable {
         let client: CaseClient
 
-        /// Lists all public articles by title, without their texts and excerpts.
+        /// Lists the public articles by position and title, without their texts and excerpts.
         /// - Parameters:
+        ///   - externalID: Lists only the articles that were imported with this ID.
         ///   - pageSize: The most articles on the page, from 1 to 500. The default is 500.
         ///   - pageToken: The `next_page_token` of the previous page.
         ///   - options: The deadline and token of this call.
         public func list(
+            externalID: String = "",
             pageSize: UInt32 = 0,
             pageToken: String = "",
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> PublicArticles {
-            try await client.read(HelpCenterMethods.list, .with { $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
+            try await client.read(HelpCenterMethods.list, .with { $0.externalID = externalID; $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
+        }
+
+        /// Returns a page of the help center's home or of a category: its subcategories, and then its own
+        /// articles. An unknown category, or one without public articles, has neither.
+        /// - Parameters:
+        ///   - category: The category's slug, such as `billing/refunds`. Leave it out for the help center's home.
+        ///   - pageSize: The most subcategories and articles on the page together, from 1 to 100. The default is 100.
+        ///   - pageToken: The `next_page_token` of the previous page.
+        ///   - options: The deadline and token of this call.
+        public func browse(
+            category: String = "",
+            pageSize: UInt32 = 0,
+            pageToken: String = "",
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> PublicArticles {
+            try await client.read(HelpCenterMethods.browse, .with { $0.category = category; $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
         }
 
         /// Returns the public articles that match a question, the best first, each with an excerpt.
@@ -2119,8 +2137,9 @@ extension CaseClient {
         ///
         /// Reads all pages.
         /// - Parameters:
-        ///   - query: Lists only the articles that have all these words, or parts of words, in their name, title, text
-        ///     or example questions. Letter case and accents are ignored. Only the first 8 words count.
+        ///   - query: Lists only the articles that have all these words, or parts of words, in their slug, title,
+        ///     category, text or example questions. Letter case and accents are ignored. Only the first 8
+        ///     words count.
         ///   - options: The deadline and token of each call.
         /// - Returns: Sorted by name.
         public func list(

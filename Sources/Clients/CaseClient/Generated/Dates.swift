@@ -538,6 +538,14 @@ extension ArchiveRun {
     }
 }
 
+extension PublicArticle {
+    /// The time of the article's last change.
+    public var updatedAt: Date {
+        get { Date(milliseconds: updatedAtMs) }
+        set { updatedAtMs = newValue.milliseconds }
+    }
+}
+
 extension RejectedEmail {
     /// The arrival time.
     public var createdAt: Date {
