@@ -1190,6 +1190,7 @@ extension ThirdPartyWait {
 extension Trigger {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.name.utf8.count, "name", max: 256)
+        try LimitCheck.items(self.changes.count, "changes", max: 32)
         try LimitCheck.items(self.from.count, "from", max: 100)
         try LimitCheck.sizes(self.from, "from", max: 320) { $0.utf8.count }
         try LimitCheck.items(self.to.count, "to", max: 100)
@@ -1201,12 +1202,41 @@ extension Trigger {
         try LimitCheck.size(self.headerValue.utf8.count, "header_value", max: 100)
         try LimitCheck.items(self.companies.count, "companies", max: 100)
         try LimitCheck.sizes(self.companies, "companies", max: 256) { $0.utf8.count }
+        try LimitCheck.items(self.statuses.count, "statuses", max: 32)
+        try LimitCheck.items(self.notStatuses.count, "not_statuses", max: 32)
+        try LimitCheck.items(self.queues.count, "queues", max: 100)
+        try LimitCheck.sizes(self.queues, "queues", max: 320) { $0.utf8.count }
+        try LimitCheck.items(self.notQueues.count, "not_queues", max: 100)
+        try LimitCheck.sizes(self.notQueues, "not_queues", max: 320) { $0.utf8.count }
+        try LimitCheck.items(self.assignees.count, "assignees", max: 100)
+        try LimitCheck.sizes(self.assignees, "assignees", max: 320) { $0.utf8.count }
+        try LimitCheck.items(self.notAssignees.count, "not_assignees", max: 100)
+        try LimitCheck.sizes(self.notAssignees, "not_assignees", max: 320) { $0.utf8.count }
+        try LimitCheck.items(self.priorities.count, "priorities", max: 32)
+        try LimitCheck.items(self.notPriorities.count, "not_priorities", max: 32)
+        try LimitCheck.items(self.tags.count, "tags", max: 100)
+        try LimitCheck.sizes(self.tags, "tags", max: 256) { $0.utf8.count }
+        try LimitCheck.items(self.notTags.count, "not_tags", max: 100)
+        try LimitCheck.sizes(self.notTags, "not_tags", max: 256) { $0.utf8.count }
+        try LimitCheck.items(self.fieldValues.count, "field_values", max: 100)
+        try LimitCheck.pairs(self.fieldValues, "field_values") { $0.name }
+        try LimitCheck.items(self.notFieldValues.count, "not_field_values", max: 100)
+        try LimitCheck.pairs(self.notFieldValues, "not_field_values") { $0.name }
+        try LimitCheck.items(self.notCompanies.count, "not_companies", max: 100)
+        try LimitCheck.sizes(self.notCompanies, "not_companies", max: 256) { $0.utf8.count }
+        try LimitCheck.items(self.ratings.count, "ratings", max: 32)
+        try LimitCheck.items(self.notRatings.count, "not_ratings", max: 32)
         try LimitCheck.size(self.queue.utf8.count, "queue", max: 320)
         try LimitCheck.items(self.addTags.count, "add_tags", max: 10)
         try LimitCheck.sizes(self.addTags, "add_tags", max: 256) { $0.utf8.count }
         try LimitCheck.items(self.fields.count, "fields", max: 10)
         try LimitCheck.pairs(self.fields, "fields") { $0.name }
-        try LimitCheck.size(self.acknowledgement.utf8.count, "acknowledgement", max: 320)
+        try LimitCheck.size(self.savedReply.utf8.count, "saved_reply", max: 320)
+        try LimitCheck.items(self.removeTags.count, "remove_tags", max: 10)
+        try LimitCheck.sizes(self.removeTags, "remove_tags", max: 256) { $0.utf8.count }
+        try LimitCheck.size(self.assignee.utf8.count, "assignee", max: 320)
+        try LimitCheck.size(self.note.utf8.count, "note", max: 2000)
+        try LimitCheck.size(self.webhook.utf8.count, "webhook", max: 320)
     }
 }
 

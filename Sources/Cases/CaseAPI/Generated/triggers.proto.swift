@@ -2,14 +2,84 @@
 
 import Primitives
 
-/// A rule that runs when a case is created. It acts if all of its conditions hold; a condition that
-/// is a list holds if one item does. It needs at least one condition and one action. Of several
-/// triggers that set the same value, the first wins. Comparisons ignore case.
+/// The moment at which a trigger runs. A change that a trigger, an import, a delivery report or an
+/// automatic reply makes runs no trigger.
+public enum TriggerWhen: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// A case is created. Its first message is no reply, and its first values are no update.
+    case created = 1
+    /// The customer has replied.
+    case customerReplied = 2
+    /// An agent has replied to the customer.
+    case agentReplied = 3
+    /// One of the values in `changes` has changed.
+    case updated = 4
+    /// The customer has rated the case.
+    case rated = 5
+    /// The case has missed an SLA target.
+    case overdue = 6
+    /// The case has had its status for `hours`. The trigger acts once in each stay in a status.
+    case timeInStatus = 7
+
+    public var label: String {
+        switch self {
+        case .created: "created"
+        case .customerReplied: "customer-replied"
+        case .agentReplied: "agent-replied"
+        case .updated: "updated"
+        case .rated: "rated"
+        case .overdue: "overdue"
+        case .timeInStatus: "time-in-status"
+        }
+    }
+}
+
+/// A value of a case whose change can run a trigger.
+public enum TriggerChange: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// The status.
+    case status = 1
+    /// The queue.
+    case queue = 2
+    /// The assignee.
+    case assignee = 3
+    /// The priority.
+    case priority = 4
+    /// A tag is added or removed. If the conditions name tags, it must be one of those.
+    case tags = 5
+    /// A custom field. If the conditions name fields, it must be one of those.
+    case fields = 6
+
+    public var label: String {
+        switch self {
+        case .status: "status"
+        case .queue: "queue"
+        case .assignee: "assignee"
+        case .priority: "priority"
+        case .tags: "tags"
+        case .fields: "fields"
+        }
+    }
+}
+
+/// A rule that acts at the moment `when`, if all of its conditions hold. A condition that is a list
+/// holds if one item does, and one that begins with `not_` if none does. Of several triggers that set
+/// the same value, the first wins. Comparisons of addresses, words, tags, companies and fields' values
+/// ignore case. No trigger resolves or closes a case.
 public struct Trigger: Hashable, Sendable, ProtoMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var name: String
         internal var position: UInt32
         internal var disabled: Bool
+        internal var id: UInt64
+        internal var when: TriggerWhen?
+        internal var changes: [TriggerChange]
+        internal var hours: UInt32
+        internal var businessHours: Bool
+        internal var includeDue: Bool
+        internal var activeSince: Timestamp
         internal var from: [String]
         internal var to: [String]
         internal var channels: [CaseChannel]
@@ -18,19 +88,46 @@ public struct Trigger: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var headerValue: String
         internal var companies: [String]
         internal var outsideHours: Bool
+        internal var statuses: [CaseStatus]
+        internal var notStatuses: [CaseStatus]
+        internal var queues: [String]
+        internal var notQueues: [String]
+        internal var assignees: [String]
+        internal var notAssignees: [String]
+        internal var priorities: [Priority]
+        internal var notPriorities: [Priority]
+        internal var tags: [String]
+        internal var notTags: [String]
+        internal var fieldValues: [NamedValue]
+        internal var notFieldValues: [NamedValue]
+        internal var notCompanies: [String]
+        internal var ratings: [UInt32]
+        internal var notRatings: [UInt32]
         internal var queue: String
         internal var priority: Priority?
         internal var addTags: [String]
         internal var fields: [NamedValue]
-        internal var acknowledgement: String
+        internal var savedReply: String
         internal var noAcknowledgement: Bool
         internal var noAIAgent: Bool
         internal var trash: Bool
+        internal var removeTags: [String]
+        internal var assignee: String
+        internal var note: String
+        internal var alertSupervisors: Bool
+        internal var webhook: String
 
         internal init(
             name: String = "",
             position: UInt32 = 0,
             disabled: Bool = false,
+            id: UInt64 = 0,
+            when: TriggerWhen? = nil,
+            changes: [TriggerChange] = [],
+            hours: UInt32 = 0,
+            businessHours: Bool = false,
+            includeDue: Bool = false,
+            activeSince: Timestamp = .zero,
             from: [String] = [],
             to: [String] = [],
             channels: [CaseChannel] = [],
@@ -39,18 +136,45 @@ public struct Trigger: Hashable, Sendable, ProtoMessage, CustomReflectable {
             headerValue: String = "",
             companies: [String] = [],
             outsideHours: Bool = false,
+            statuses: [CaseStatus] = [],
+            notStatuses: [CaseStatus] = [],
+            queues: [String] = [],
+            notQueues: [String] = [],
+            assignees: [String] = [],
+            notAssignees: [String] = [],
+            priorities: [Priority] = [],
+            notPriorities: [Priority] = [],
+            tags: [String] = [],
+            notTags: [String] = [],
+            fieldValues: [NamedValue] = [],
+            notFieldValues: [NamedValue] = [],
+            notCompanies: [String] = [],
+            ratings: [UInt32] = [],
+            notRatings: [UInt32] = [],
             queue: String = "",
             priority: Priority? = nil,
             addTags: [String] = [],
             fields: [NamedValue] = [],
-            acknowledgement: String = "",
+            savedReply: String = "",
             noAcknowledgement: Bool = false,
             noAIAgent: Bool = false,
-            trash: Bool = false
+            trash: Bool = false,
+            removeTags: [String] = [],
+            assignee: String = "",
+            note: String = "",
+            alertSupervisors: Bool = false,
+            webhook: String = ""
         ) {
             self.name = name
             self.position = position
             self.disabled = disabled
+            self.id = id
+            self.when = when
+            self.changes = changes
+            self.hours = hours
+            self.businessHours = businessHours
+            self.includeDue = includeDue
+            self.activeSince = activeSince
             self.from = from
             self.to = to
             self.channels = channels
@@ -59,25 +183,66 @@ public struct Trigger: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.headerValue = headerValue
             self.companies = companies
             self.outsideHours = outsideHours
+            self.statuses = statuses
+            self.notStatuses = notStatuses
+            self.queues = queues
+            self.notQueues = notQueues
+            self.assignees = assignees
+            self.notAssignees = notAssignees
+            self.priorities = priorities
+            self.notPriorities = notPriorities
+            self.tags = tags
+            self.notTags = notTags
+            self.fieldValues = fieldValues
+            self.notFieldValues = notFieldValues
+            self.notCompanies = notCompanies
+            self.ratings = ratings
+            self.notRatings = notRatings
             self.queue = queue
             self.priority = priority
             self.addTags = addTags
             self.fields = fields
-            self.acknowledgement = acknowledgement
+            self.savedReply = savedReply
             self.noAcknowledgement = noAcknowledgement
             self.noAIAgent = noAIAgent
             self.trash = trash
+            self.removeTags = removeTags
+            self.assignee = assignee
+            self.note = note
+            self.alertSupervisors = alertSupervisors
+            self.webhook = webhook
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.repeated(174, self.notRatings)
+            writer.repeated(173, self.ratings)
+            writer.repeated(172, self.notCompanies)
+            writer.repeated(171, self.notFieldValues)
+            writer.repeated(170, self.fieldValues)
+            writer.repeated(169, self.notTags)
+            writer.repeated(168, self.tags)
+            writer.repeated(167, self.notPriorities)
+            writer.repeated(166, self.priorities)
+            writer.repeated(165, self.notAssignees)
+            writer.repeated(164, self.assignees)
+            writer.repeated(163, self.notQueues)
+            writer.repeated(162, self.queues)
+            writer.repeated(161, self.notStatuses)
+            writer.repeated(160, self.statuses)
+            writer.plain(42, self.webhook)
+            writer.plain(41, self.alertSupervisors)
+            writer.plain(40, self.note)
+            writer.plain(39, self.assignee)
+            writer.repeated(38, self.removeTags)
             writer.plain(37, self.trash)
             writer.plain(36, self.noAIAgent)
             writer.plain(35, self.noAcknowledgement)
-            writer.plain(34, self.acknowledgement)
+            writer.plain(34, self.savedReply)
             writer.repeated(33, self.fields)
             writer.repeated(32, self.addTags)
             writer.optional(31, self.priority)
             writer.plain(30, self.queue)
+            writer.plain(18, self.activeSince)
             writer.plain(17, self.outsideHours)
             writer.repeated(16, self.companies)
             writer.plain(15, self.headerValue)
@@ -86,6 +251,12 @@ public struct Trigger: Hashable, Sendable, ProtoMessage, CustomReflectable {
             writer.repeated(12, self.channels)
             writer.repeated(11, self.to)
             writer.repeated(10, self.from)
+            writer.plain(9, self.includeDue)
+            writer.plain(8, self.businessHours)
+            writer.plain(7, self.hours)
+            writer.repeated(6, self.changes)
+            writer.optional(5, self.when)
+            writer.plain(4, self.id)
             writer.plain(3, self.disabled)
             writer.plain(2, self.position)
             writer.plain(1, self.name)
@@ -95,6 +266,12 @@ public struct Trigger: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.name = try reader.plain(1)
             self.position = try reader.plain(2)
             self.disabled = try reader.plain(3)
+            self.id = try reader.plain(4)
+            self.when = try reader.optional(5)
+            self.changes = try reader.repeated(6)
+            self.hours = try reader.plain(7)
+            self.businessHours = try reader.plain(8)
+            self.includeDue = try reader.plain(9)
             self.from = try reader.repeated(10)
             self.to = try reader.repeated(11)
             self.channels = try reader.repeated(12)
@@ -103,20 +280,48 @@ public struct Trigger: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.headerValue = try reader.plain(15)
             self.companies = try reader.repeated(16)
             self.outsideHours = try reader.plain(17)
+            self.activeSince = try reader.plain(18)
             self.queue = try reader.plain(30)
             self.priority = try reader.optional(31)
             self.addTags = try reader.repeated(32)
             self.fields = try reader.repeated(33)
-            self.acknowledgement = try reader.plain(34)
+            self.savedReply = try reader.plain(34)
             self.noAcknowledgement = try reader.plain(35)
             self.noAIAgent = try reader.plain(36)
             self.trash = try reader.plain(37)
+            self.removeTags = try reader.repeated(38)
+            self.assignee = try reader.plain(39)
+            self.note = try reader.plain(40)
+            self.alertSupervisors = try reader.plain(41)
+            self.webhook = try reader.plain(42)
+            self.statuses = try reader.repeated(160)
+            self.notStatuses = try reader.repeated(161)
+            self.queues = try reader.repeated(162)
+            self.notQueues = try reader.repeated(163)
+            self.assignees = try reader.repeated(164)
+            self.notAssignees = try reader.repeated(165)
+            self.priorities = try reader.repeated(166)
+            self.notPriorities = try reader.repeated(167)
+            self.tags = try reader.repeated(168)
+            self.notTags = try reader.repeated(169)
+            self.fieldValues = try reader.repeated(170)
+            self.notFieldValues = try reader.repeated(171)
+            self.notCompanies = try reader.repeated(172)
+            self.ratings = try reader.repeated(173)
+            self.notRatings = try reader.repeated(174)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
             guard left.name.hasSameBytes(as: right.name) else { return false }
             guard left.position == right.position else { return false }
             guard left.disabled == right.disabled else { return false }
+            guard left.id == right.id else { return false }
+            guard left.when == right.when else { return false }
+            guard left.changes == right.changes else { return false }
+            guard left.hours == right.hours else { return false }
+            guard left.businessHours == right.businessHours else { return false }
+            guard left.includeDue == right.includeDue else { return false }
+            guard left.activeSince == right.activeSince else { return false }
             guard left.from.hasSameBytes(as: right.from) else { return false }
             guard left.to.hasSameBytes(as: right.to) else { return false }
             guard left.channels == right.channels else { return false }
@@ -125,14 +330,34 @@ public struct Trigger: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.headerValue.hasSameBytes(as: right.headerValue) else { return false }
             guard left.companies.hasSameBytes(as: right.companies) else { return false }
             guard left.outsideHours == right.outsideHours else { return false }
+            guard left.statuses == right.statuses else { return false }
+            guard left.notStatuses == right.notStatuses else { return false }
+            guard left.queues.hasSameBytes(as: right.queues) else { return false }
+            guard left.notQueues.hasSameBytes(as: right.notQueues) else { return false }
+            guard left.assignees.hasSameBytes(as: right.assignees) else { return false }
+            guard left.notAssignees.hasSameBytes(as: right.notAssignees) else { return false }
+            guard left.priorities == right.priorities else { return false }
+            guard left.notPriorities == right.notPriorities else { return false }
+            guard left.tags.hasSameBytes(as: right.tags) else { return false }
+            guard left.notTags.hasSameBytes(as: right.notTags) else { return false }
+            guard left.fieldValues == right.fieldValues else { return false }
+            guard left.notFieldValues == right.notFieldValues else { return false }
+            guard left.notCompanies.hasSameBytes(as: right.notCompanies) else { return false }
+            guard left.ratings == right.ratings else { return false }
+            guard left.notRatings == right.notRatings else { return false }
             guard left.queue.hasSameBytes(as: right.queue) else { return false }
             guard left.priority == right.priority else { return false }
             guard left.addTags.hasSameBytes(as: right.addTags) else { return false }
             guard left.fields == right.fields else { return false }
-            guard left.acknowledgement.hasSameBytes(as: right.acknowledgement) else { return false }
+            guard left.savedReply.hasSameBytes(as: right.savedReply) else { return false }
             guard left.noAcknowledgement == right.noAcknowledgement else { return false }
             guard left.noAIAgent == right.noAIAgent else { return false }
             guard left.trash == right.trash else { return false }
+            guard left.removeTags.hasSameBytes(as: right.removeTags) else { return false }
+            guard left.assignee.hasSameBytes(as: right.assignee) else { return false }
+            guard left.note.hasSameBytes(as: right.note) else { return false }
+            guard left.alertSupervisors == right.alertSupervisors else { return false }
+            guard left.webhook.hasSameBytes(as: right.webhook) else { return false }
             return true
         }
     }
@@ -155,31 +380,69 @@ public struct Trigger: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.disabled }
         _modify { Box.makeUnique(&box); yield &box.value.disabled }
     }
+    /// Identifies the trigger in a case's record. It outlives a change of the name.
+    public var id: UInt64 {
+        get { box.value.id }
+        _modify { Box.makeUnique(&box); yield &box.value.id }
+    }
+    /// The moment at which the trigger runs. The default is `created`, which needs a condition.
+    public var when: TriggerWhen? {
+        get { box.value.when }
+        _modify { Box.makeUnique(&box); yield &box.value.when }
+    }
+    /// For `updated`, which requires it: the values of which one must have changed.
+    public var changes: [TriggerChange] {
+        get { box.value.changes }
+        _modify { Box.makeUnique(&box); yield &box.value.changes }
+    }
+    /// For `time-in-status`, which requires it: the length of the wait, from 1 to 8,760 hours.
+    public var hours: UInt32 {
+        get { box.value.hours }
+        _modify { Box.makeUnique(&box); yield &box.value.hours }
+    }
+    /// If true, `hours` counts only the business hours of the case's queue.
+    public var businessHours: Bool {
+        get { box.value.businessHours }
+        _modify { Box.makeUnique(&box); yield &box.value.businessHours }
+    }
+    /// For `time-in-status`: if true, the trigger also acts on the cases that have waited for `hours`
+    /// already. It applies to this one call, and is false in every response.
+    public var includeDue: Bool {
+        get { box.value.includeDue }
+        _modify { Box.makeUnique(&box); yield &box.value.includeDue }
+    }
+    /// The time at which the trigger was added or switched on, or last got another `when` or other
+    /// conditions. It leaves out earlier changes, and waits that ended earlier. 0 after `include_due`.
+    public var activeSince: Timestamp {
+        get { box.value.activeSince }
+        _modify { Box.makeUnique(&box); yield &box.value.activeSince }
+    }
     /// Condition: the customer's email address, its domain, or the phone number, such as
     /// `anna@example.com`, `example.com` (with its subdomains) or `+46701234567`. At most 100.
     public var from: [String] {
         get { box.value.from }
         _modify { Box.makeUnique(&box); yield &box.value.from }
     }
-    /// Condition: the address or number that the customer wrote to or called, or `widget:NAME`. At most
-    /// 100.
+    /// Condition: the address or number that the customer first wrote to or called, or `widget:NAME`. At
+    /// most 100.
     public var to: [String] {
         get { box.value.to }
         _modify { Box.makeUnique(&box); yield &box.value.to }
     }
-    /// Condition: the channel.
+    /// Condition: the channel by which the case came.
     public var channels: [CaseChannel] {
         get { box.value.channels }
         _modify { Box.makeUnique(&box); yield &box.value.channels }
     }
-    /// Condition: words or phrases in the title or the first message, without its quoted history; in a
-    /// chat, the first line that is no greeting. Other forms of a word match too, unless it is in
-    /// quotes. Punctuation, as in `[SPAM]`, must be there. At most 100, of 100 bytes each.
+    /// Condition: words or phrases in the new reply or the rating's comment, without quoted history. For
+    /// `created` they are in the title or the first message; in a chat, the first line that is no
+    /// greeting. Other forms of a word match too, unless it is in quotes. Punctuation, as in `[SPAM]`,
+    /// must be there. At most 100, of 100 bytes each.
     public var words: [String] {
         get { box.value.words }
         _modify { Box.makeUnique(&box); yield &box.value.words }
     }
-    /// Condition: the email has this header, such as `X-Spam-Flag`.
+    /// Condition, for `created`: the email has this header, such as `X-Spam-Flag`.
     public var header: String {
         get { box.value.header }
         _modify { Box.makeUnique(&box); yield &box.value.header }
@@ -194,10 +457,88 @@ public struct Trigger: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.companies }
         _modify { Box.makeUnique(&box); yield &box.value.companies }
     }
-    /// Condition: the case arrives outside the business hours of the queue that it is addressed to.
+    /// Condition: the case's queue is outside its business hours. For `created`, that is the queue that
+    /// the case is addressed to. It does not go with `time-in-status`.
     public var outsideHours: Bool {
         get { box.value.outsideHours }
         _modify { Box.makeUnique(&box); yield &box.value.outsideHours }
+    }
+    /// Condition: the status is one of these. Like the conditions below, it sees the case as the change
+    /// left it, and a new case as the triggers before this one left it.
+    public var statuses: [CaseStatus] {
+        get { box.value.statuses }
+        _modify { Box.makeUnique(&box); yield &box.value.statuses }
+    }
+    /// Condition: the status is none of these.
+    public var notStatuses: [CaseStatus] {
+        get { box.value.notStatuses }
+        _modify { Box.makeUnique(&box); yield &box.value.notStatuses }
+    }
+    /// Condition: the queue is one of these.
+    public var queues: [String] {
+        get { box.value.queues }
+        _modify { Box.makeUnique(&box); yield &box.value.queues }
+    }
+    /// Condition: the queue is none of these.
+    public var notQueues: [String] {
+        get { box.value.notQueues }
+        _modify { Box.makeUnique(&box); yield &box.value.notQueues }
+    }
+    /// Condition: the assignee is one of these users. `none` stands for an unassigned case.
+    public var assignees: [String] {
+        get { box.value.assignees }
+        _modify { Box.makeUnique(&box); yield &box.value.assignees }
+    }
+    /// Condition: the assignee is none of these users. `none` stands for an unassigned case.
+    public var notAssignees: [String] {
+        get { box.value.notAssignees }
+        _modify { Box.makeUnique(&box); yield &box.value.notAssignees }
+    }
+    /// Condition: the priority is one of these.
+    public var priorities: [Priority] {
+        get { box.value.priorities }
+        _modify { Box.makeUnique(&box); yield &box.value.priorities }
+    }
+    /// Condition: the priority is none of these.
+    public var notPriorities: [Priority] {
+        get { box.value.notPriorities }
+        _modify { Box.makeUnique(&box); yield &box.value.notPriorities }
+    }
+    /// Condition: the case has one of these tags.
+    public var tags: [String] {
+        get { box.value.tags }
+        _modify { Box.makeUnique(&box); yield &box.value.tags }
+    }
+    /// Condition: the case has none of these tags.
+    public var notTags: [String] {
+        get { box.value.notTags }
+        _modify { Box.makeUnique(&box); yield &box.value.notTags }
+    }
+    /// Condition: each custom field named here has one of the values given for it. An empty value stands
+    /// for a field that is not set.
+    public var fieldValues: [NamedValue] {
+        get { box.value.fieldValues }
+        _modify { Box.makeUnique(&box); yield &box.value.fieldValues }
+    }
+    /// Condition: no custom field has a value given for it here. With an empty value, it must be set.
+    public var notFieldValues: [NamedValue] {
+        get { box.value.notFieldValues }
+        _modify { Box.makeUnique(&box); yield &box.value.notFieldValues }
+    }
+    /// Condition: the company in the customer's profile is none of these.
+    public var notCompanies: [String] {
+        get { box.value.notCompanies }
+        _modify { Box.makeUnique(&box); yield &box.value.notCompanies }
+    }
+    /// Condition: the satisfaction rating is one of these, from 1 to 5.
+    public var ratings: [UInt32] {
+        get { box.value.ratings }
+        _modify { Box.makeUnique(&box); yield &box.value.ratings }
+    }
+    /// Condition: the case has none of these ratings, or no rating.
+    public var notRatings: [UInt32] {
+        get { box.value.notRatings }
+        _modify { Box.makeUnique(&box); yield &box.value.notRatings }
     }
     /// Action: puts the case into this queue.
     public var queue: String {
@@ -219,31 +560,64 @@ public struct Trigger: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.fields }
         _modify { Box.makeUnique(&box); yield &box.value.fields }
     }
-    /// Action: acknowledges an email with the saved reply of this name.
-    public var acknowledgement: String {
-        get { box.value.acknowledgement }
-        _modify { Box.makeUnique(&box); yield &box.value.acknowledgement }
+    /// Action: emails the saved reply of this name to the customer, as an automatic email. For a new
+    /// case, it replaces the acknowledgement.
+    public var savedReply: String {
+        get { box.value.savedReply }
+        _modify { Box.makeUnique(&box); yield &box.value.savedReply }
     }
-    /// Action: sends no acknowledgement.
+    /// Action, for `created`: sends no acknowledgement.
     public var noAcknowledgement: Bool {
         get { box.value.noAcknowledgement }
         _modify { Box.makeUnique(&box); yield &box.value.noAcknowledgement }
     }
-    /// Action: keeps the case from the built-in AI agent.
+    /// Action, for `created`: keeps the case from the built-in AI agent.
     public var noAIAgent: Bool {
         get { box.value.noAIAgent }
         _modify { Box.makeUnique(&box); yield &box.value.noAIAgent }
     }
-    /// Action: treats the case as spam, which begins in the trash.
+    /// Action, for `created`: treats the case as spam, which begins in the trash.
     public var trash: Bool {
         get { box.value.trash }
         _modify { Box.makeUnique(&box); yield &box.value.trash }
+    }
+    /// Action: removes these tags. At most 10.
+    public var removeTags: [String] {
+        get { box.value.removeTags }
+        _modify { Box.makeUnique(&box); yield &box.value.removeTags }
+    }
+    /// Action: assigns the case to this agent or supervisor.
+    public var assignee: String {
+        get { box.value.assignee }
+        _modify { Box.makeUnique(&box); yield &box.value.assignee }
+    }
+    /// Action: adds this internal note, of at most 2,000 bytes. `@name` notifies a teammate.
+    public var note: String {
+        get { box.value.note }
+        _modify { Box.makeUnique(&box); yield &box.value.note }
+    }
+    /// Action: raises a supervisor alert.
+    public var alertSupervisors: Bool {
+        get { box.value.alertSupervisors }
+        _modify { Box.makeUnique(&box); yield &box.value.alertSupervisors }
+    }
+    /// Action: sends the event `case.triggered` to the webhook of this name.
+    public var webhook: String {
+        get { box.value.webhook }
+        _modify { Box.makeUnique(&box); yield &box.value.webhook }
     }
 
     public init(
         name: String = "",
         position: UInt32 = 0,
         disabled: Bool = false,
+        id: UInt64 = 0,
+        when: TriggerWhen? = nil,
+        changes: [TriggerChange] = [],
+        hours: UInt32 = 0,
+        businessHours: Bool = false,
+        includeDue: Bool = false,
+        activeSince: Timestamp = .zero,
         from: [String] = [],
         to: [String] = [],
         channels: [CaseChannel] = [],
@@ -252,16 +626,36 @@ public struct Trigger: Hashable, Sendable, ProtoMessage, CustomReflectable {
         headerValue: String = "",
         companies: [String] = [],
         outsideHours: Bool = false,
+        statuses: [CaseStatus] = [],
+        notStatuses: [CaseStatus] = [],
+        queues: [String] = [],
+        notQueues: [String] = [],
+        assignees: [String] = [],
+        notAssignees: [String] = [],
+        priorities: [Priority] = [],
+        notPriorities: [Priority] = [],
+        tags: [String] = [],
+        notTags: [String] = [],
+        fieldValues: [NamedValue] = [],
+        notFieldValues: [NamedValue] = [],
+        notCompanies: [String] = [],
+        ratings: [UInt32] = [],
+        notRatings: [UInt32] = [],
         queue: String = "",
         priority: Priority? = nil,
         addTags: [String] = [],
         fields: [NamedValue] = [],
-        acknowledgement: String = "",
+        savedReply: String = "",
         noAcknowledgement: Bool = false,
         noAIAgent: Bool = false,
-        trash: Bool = false
+        trash: Bool = false,
+        removeTags: [String] = [],
+        assignee: String = "",
+        note: String = "",
+        alertSupervisors: Bool = false,
+        webhook: String = ""
     ) {
-        box = Box(Fields(name: name, position: position, disabled: disabled, from: from, to: to, channels: channels, words: words, header: header, headerValue: headerValue, companies: companies, outsideHours: outsideHours, queue: queue, priority: priority, addTags: addTags, fields: fields, acknowledgement: acknowledgement, noAcknowledgement: noAcknowledgement, noAIAgent: noAIAgent, trash: trash))
+        box = Box(Fields(name: name, position: position, disabled: disabled, id: id, when: when, changes: changes, hours: hours, businessHours: businessHours, includeDue: includeDue, activeSince: activeSince, from: from, to: to, channels: channels, words: words, header: header, headerValue: headerValue, companies: companies, outsideHours: outsideHours, statuses: statuses, notStatuses: notStatuses, queues: queues, notQueues: notQueues, assignees: assignees, notAssignees: notAssignees, priorities: priorities, notPriorities: notPriorities, tags: tags, notTags: notTags, fieldValues: fieldValues, notFieldValues: notFieldValues, notCompanies: notCompanies, ratings: ratings, notRatings: notRatings, queue: queue, priority: priority, addTags: addTags, fields: fields, savedReply: savedReply, noAcknowledgement: noAcknowledgement, noAIAgent: noAIAgent, trash: trash, removeTags: removeTags, assignee: assignee, note: note, alertSupervisors: alertSupervisors, webhook: webhook))
     }
 
     public func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -270,7 +664,7 @@ public struct Trigger: Hashable, Sendable, ProtoMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "position", 3: "disabled", 10: "from", 11: "to", 12: "channels", 13: "words", 14: "header", 15: "header_value", 16: "companies", 17: "outside_hours", 30: "queue", 31: "priority", 32: "add_tags", 33: "fields", 34: "acknowledgement", 35: "no_acknowledgement", 36: "no_ai_agent", 37: "trash"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "position", 3: "disabled", 4: "id", 5: "when", 6: "changes", 7: "hours", 8: "business_hours", 9: "include_due", 18: "active_since", 10: "from", 11: "to", 12: "channels", 13: "words", 14: "header", 15: "header_value", 16: "companies", 17: "outside_hours", 160: "statuses", 161: "not_statuses", 162: "queues", 163: "not_queues", 164: "assignees", 165: "not_assignees", 166: "priorities", 167: "not_priorities", 168: "tags", 169: "not_tags", 170: "field_values", 171: "not_field_values", 172: "not_companies", 173: "ratings", 174: "not_ratings", 30: "queue", 31: "priority", 32: "add_tags", 33: "fields", 34: "saved_reply", 35: "no_acknowledgement", 36: "no_ai_agent", 37: "trash", 38: "remove_tags", 39: "assignee", 40: "note", 41: "alert_supervisors", 42: "webhook"] }
 }
 
 /// A page of triggers.
@@ -374,6 +768,53 @@ public struct TestTriggerResponse: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "matches", 2: "tested"] }
 }
 
+/// The number of cases that a trigger on time finds due already.
+public struct CountDueResponse: Hashable, Sendable, CallMessage {
+    /// It stops at 10,000.
+    public var count: UInt32 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.count)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.count = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "count"] }
+}
+
+/// A request for the names of the webhooks.
+public struct WebhookNamesRequest: Hashable, Sendable, CallMessage {
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+    }
+}
+
+/// The webhooks that a trigger can notify.
+public struct WebhookNamesResponse: Hashable, Sendable, CallMessage {
+    /// Sorted.
+    public var names: [String] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.names)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.names = try reader.repeated(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "names"] }
+}
+
 /// A case that meets a trigger's conditions.
 public struct TriggerMatch: Hashable, Sendable, CallMessage {
     /// The case.
@@ -420,4 +861,6 @@ package enum TriggersMethods {
     package static let put = ProtocolMethod<PutTriggerRequest, DirectoryReceipt>(path: "/casecluster.v1.Triggers/Put")
     package static let remove = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Triggers/Remove")
     package static let test = ProtocolMethod<TestTriggerRequest, TestTriggerResponse>(path: "/casecluster.v1.Triggers/Test")
+    package static let countDue = ProtocolMethod<TestTriggerRequest, CountDueResponse>(path: "/casecluster.v1.Triggers/CountDue")
+    package static let webhookNames = ProtocolMethod<WebhookNamesRequest, WebhookNamesResponse>(path: "/casecluster.v1.Triggers/WebhookNames")
 }

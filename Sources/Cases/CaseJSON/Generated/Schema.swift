@@ -28,6 +28,8 @@ enum FieldKind 1 text 2 number 3 choice 4 date
 enum UnassignedReason 1 no_agents 2 skills 3 unavailable 4 full 5 offers 6 declined 7 kept_for_chat 8 unaccepted 9 chats_only
 enum NotSentReason 1 no_email 2 no_mailbox 3 no_public_url 4 sending_failed
 enum TokenKind 1 access 2 node 3 sign_in 4 session
+enum TriggerWhen 1 created 2 customer_replied 3 agent_replied 4 updated 5 rated 6 overdue 7 time_in_status
+enum TriggerChange 1 status 2 queue 3 assignee 4 priority 5 tags 6 fields
 enum WebhookFormat 1 json 2 text 3 teams
 enum ReportInterval 1 hour 2 day 3 week 4 month
 enum Dimension 1 queue 2 team 3 agent 4 channel 5 tag
@@ -157,6 +159,9 @@ message ListTriggersResponse
 message PutTriggerRequest
 message TestTriggerRequest
 message TestTriggerResponse
+message CountDueResponse
+message WebhookNamesRequest
+message WebhookNamesResponse
 message TriggerMatch
 message Customer
 message CustomerEvent
@@ -950,6 +955,11 @@ field TestStep 2 milliseconds uint32
 field Trigger 1 name string nullable
 field Trigger 2 position uint32
 field Trigger 3 disabled bool
+field Trigger 5 when TriggerWhen optional nullable
+field Trigger 6 changes TriggerChange list
+field Trigger 7 hours uint32 nullable
+field Trigger 8 business_hours bool
+field Trigger 9 include_due bool
 field Trigger 10 from string list
 field Trigger 11 to string list
 field Trigger 12 channels CaseChannel list
@@ -958,14 +968,34 @@ field Trigger 14 header string nullable
 field Trigger 15 header_value string nullable
 field Trigger 16 companies string list
 field Trigger 17 outside_hours bool
+field Trigger 160 statuses CaseStatus list
+field Trigger 161 not_statuses CaseStatus list
+field Trigger 162 queues string list
+field Trigger 163 not_queues string list
+field Trigger 164 assignees string list
+field Trigger 165 not_assignees string list
+field Trigger 166 priorities Priority list
+field Trigger 167 not_priorities Priority list
+field Trigger 168 tags string list
+field Trigger 169 not_tags string list
+field Trigger 170 field_values map
+field Trigger 171 not_field_values map
+field Trigger 172 not_companies string list
+field Trigger 173 ratings uint32 list
+field Trigger 174 not_ratings uint32 list
 field Trigger 30 queue string nullable
 field Trigger 31 priority Priority optional nullable
 field Trigger 32 add_tags string list
 field Trigger 33 fields map
-field Trigger 34 acknowledgement string nullable
+field Trigger 34 saved_reply string nullable
 field Trigger 35 no_acknowledgement bool
 field Trigger 36 no_ai_agent bool
 field Trigger 37 trash bool
+field Trigger 38 remove_tags string list
+field Trigger 39 assignee string nullable
+field Trigger 40 note string nullable
+field Trigger 41 alert_supervisors bool
+field Trigger 42 webhook string nullable
 field ListTriggersResponse 1 triggers Trigger list
 field ListTriggersResponse 2 next_page_token string nullable
 field ListTriggersResponse 3 directory_version uint64
@@ -977,6 +1007,8 @@ field PutTriggerRequest 5 rename_from string nullable
 field TestTriggerRequest 1 trigger Trigger required
 field TestTriggerResponse 1 matches TriggerMatch list
 field TestTriggerResponse 2 tested uint32
+field CountDueResponse 1 count uint32
+field WebhookNamesResponse 1 names string list
 field TriggerMatch 1 id case
 field TriggerMatch 2 title string required
 field TriggerMatch 3 from string nullable
@@ -2017,6 +2049,8 @@ method /casecluster.v1.Triggers/List ListDirectoryRequest ListTriggersResponse p
 method /casecluster.v1.Triggers/Put PutTriggerRequest DirectoryReceipt public
 method /casecluster.v1.Triggers/Remove NameRequest DirectoryReceipt public
 method /casecluster.v1.Triggers/Test TestTriggerRequest TestTriggerResponse public
+method /casecluster.v1.Triggers/CountDue TestTriggerRequest CountDueResponse public
+method /casecluster.v1.Triggers/WebhookNames WebhookNamesRequest WebhookNamesResponse internal
 method /casecluster.v1.Customers/Get GetCustomerRequest CustomerResponse public
 method /casecluster.v1.Customers/Search SearchCustomersRequest SearchCustomersResponse public
 method /casecluster.v1.Customers/List ListCustomersRequest ListCustomersResponse public

@@ -884,8 +884,9 @@ extension CaseClient {
             try await client.command(TriggersMethods.remove, .with { $0.name = name }, options).directoryVersion
         }
 
-        /// Returns those of the caller's last 1,000 cases that meet a trigger's conditions, as they were
-        /// when they were created. Changes nothing. Requires a supervisor, because admins see no cases.
+        /// Returns those of the last 1,000 cases on which a trigger would have acted; for `time-in-status`,
+        /// those on which it would act now. Changes nothing. Requires a supervisor, because admins see no
+        /// cases.
         /// - Parameters:
         ///   - trigger: The trigger. Only its conditions count, and it need not be saved.
         ///   - options: The deadline and token of this call.
@@ -894,6 +895,29 @@ extension CaseClient {
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> TestTriggerResponse {
             try await client.read(TriggersMethods.test, .with { $0.trigger = trigger }, options.slow)
+        }
+
+        /// Counts the cases that meet the conditions of a `time-in-status` trigger, and have waited for its
+        /// hours already. The trigger leaves them out, unless it is saved with `include_due`.
+        /// - Parameters:
+        ///   - trigger: The trigger. Only its conditions count, and it need not be saved.
+        ///   - options: The deadline and token of this call.
+        /// - Returns: It stops at 10,000.
+        public func countDue(
+            _ trigger: Trigger,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> UInt32 {
+            try await client.read(TriggersMethods.countDue, .with { $0.trigger = trigger }, options.slow).count
+        }
+
+        /// Returns the names of the webhooks, which supervisors can't list.
+        /// - Parameters:
+        ///   - options: The deadline and token of this call.
+        /// - Returns: Sorted.
+        public func webhookNames(
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [String] {
+            try await client.read(TriggersMethods.webhookNames, .init(), options).names
         }
     }
 }
