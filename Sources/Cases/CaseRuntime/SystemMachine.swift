@@ -25,6 +25,7 @@ package final class SystemMachine: StoredMachine {
     private let files: any StoreFiles
     package let stores: ReplaceableStore<SystemStore>
     private let cell: Mutex<Version>
+    private let membersChangedAt = Mutex(LogIndex.zero)
     private let listeners: Mutex<[@Sendable (SystemState) -> Void]> = Mutex([])
 
     /// Loads all rows of the store. `files` is the file system that holds the store's files.
@@ -72,6 +73,10 @@ package final class SystemMachine: StoredMachine {
 
     package var time: Timestamp { version.state.now }
 
+    /// The last change of the members. A node that lost it in a power cut would take itself for the
+    /// only one, and lead without comparing its clock.
+    package var urgentIndex: LogIndex { membersChangedAt.withLock { $0 } }
+
     package func encode(_ command: StampedSystemCommand, at: Timestamp) -> [UInt8] {
         var command = command
         command.at = at
@@ -108,6 +113,9 @@ package final class SystemMachine: StoredMachine {
         try store.apply(batch)
         let next = Version(state: state, applied: applied)
         cell.withLock { $0 = next }
+        if state.members.map(\.member) != version.state.members.map(\.member) {
+            membersChangedAt.withLock { $0 = applied.index }
+        }
         notifyListeners(state)
         return answers
     }

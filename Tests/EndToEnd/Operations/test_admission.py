@@ -165,3 +165,13 @@ def test_a_disk_that_is_lost_again_during_its_replacement_is_replaced(peers):
     peers.start([3])
     until("the last successor has taken over", lambda: peers.voters() == {1, 2, 6})
     assert "hostname mismatch" not in peers.log(3), "the predecessor's address is reported as a certificate's fault"
+
+
+def test_a_power_cut_cannot_make_a_node_forget_its_peers(peers):
+    """A node without peers trusts its own clock. A power cut loses a store's WAL, so only the store's own file counts."""
+    def has_saved_the_members(node):
+        saved = contents(peers.work / f"data-{node}/store/system.sqlite")
+        return all(peers.address(other).encode() in saved for other in NODES)
+
+    peers.start(NODES, "--bootstrap", "--checkpoint-milliseconds", "600000")
+    until("the members are saved", lambda: all(map(has_saved_the_members, NODES)))

@@ -102,6 +102,7 @@ extension ReplicaHost {
         // If a case was erased, checkpoint now instead of at the regular interval, so that its data
         // leaves the disk soon.
         if machine.erasedIndex > state.erasedIndex { hastenCheckpoint(&state) }
+        if machine.urgentIndex > state.lastCheckpointIndex { hastenCheckpoint(&state) }
         clock.noteApplied(machine.time)
         state.driver.holdBack(!clock.mayLead)
         preferLeader(&state)
