@@ -78,13 +78,17 @@ package enum SystemLimits {
     /// The maximum total number of views (about 400 bytes each, 40 MB in total).
     package static let viewsMax = 100_000
     /// The maximum number of articles. Every node has all of them in memory, with their index.
-    package static let articlesMax = 500
+    package static let articlesMax = 2_000
     /// The number of articles from which an agent may add one only within `articlesOfAgentMax`.
-    package static let articlesOpenMax = 400
+    package static let articlesOpenMax = 1_900
     /// An agent's share of the last places: the number of articles that they were the last to change.
     package static let articlesOfAgentMax = 10
-    /// The maximum size in bytes of an article's text and example questions together.
-    package static let articleBytesMax = 2 * Article.textBytesMax
+    /// The maximum size in bytes of all articles' current texts and example questions together.
+    package static let allArticlesBytesMax = 32 << 20
+    /// The size from which only those who publish may add to `allArticlesBytesMax`.
+    package static let allArticlesOpenBytesMax = 31 << 20
+    /// The maximum size in bytes of an article's example questions together.
+    package static let questionsBytesMax = 32 << 10
     /// The maximum number of an article's example questions.
     package static let questionsMax = RequestLimits.questionsMax
     /// The number of an article's earlier versions that are kept, and of its earlier texts. They

@@ -1,6 +1,21 @@
 import CaseModel
 import Primitives
 
+/// Sums over the current articles, so that no request has to go through them all.
+package struct ArticleTotals: Sendable, Equatable {
+    /// The size of the texts and example questions.
+    fileprivate(set) var bytes = 0
+    package fileprivate(set) var publicCount = 0
+    /// The number of articles that the AI agent may offer.
+    package fileprivate(set) var offerCount = 0
+
+    fileprivate mutating func add(_ article: ArticleRecord, times: Int) {
+        bytes += times * article.bytes
+        publicCount += article.isPublic ? times : 0
+        offerCount += article.mayBeOffered ? times : 0
+    }
+}
+
 extension SystemState {
     /// All articles, sorted by name. The internal ones are among them.
     package var articles: [ArticleRecord] { articleTable.sorted }
@@ -12,6 +27,12 @@ extension SystemState {
 
     package func article(_ name: String) -> ArticleRecord? { articleTable[TextKey(name)] }
 
+    mutating func setArticle(_ article: ArticleRecord, isPresent: Bool) {
+        if let old = self.article(article.name) { articleTotals.add(old, times: -1) }
+        if isPresent { articleTotals.add(article, times: 1) }
+        setRow(of: article, isPresent: isPresent)
+    }
+
     /// Stores the article as its next version, unless nothing differs.
     mutating func put(
         _ article: ArticleRecord,
@@ -21,9 +42,13 @@ extension SystemState {
         try new.validate(in: self)
         try checkCapacity(for: new)
         let old = self.article(new.name)
-        if old == nil, articleTable.count >= SystemLimits.articlesOpenMax, let author,
-            user(author)?.mayPublish == false
-        {
+        let isAgent = author.flatMap { user($0) }?.mayPublish == false
+        let growth = new.bytes - (old?.bytes ?? 0)
+        let room = isAgent ? SystemLimits.allArticlesOpenBytesMax : SystemLimits.allArticlesBytesMax
+        guard growth <= 0 || articleTotals.bytes + growth <= room else {
+            throw .tooLong(field: "articles", limit: UInt32(room))
+        }
+        if old == nil, articleTable.count >= SystemLimits.articlesOpenMax, isAgent {
             let own = articleTable.count(where: { $0.updatedBy == author })
             try Validation.count(own + 1, max: SystemLimits.articlesOfAgentMax, field: "articles")
         }

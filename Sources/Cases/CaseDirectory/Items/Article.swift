@@ -33,6 +33,7 @@ extension ArticleRecord: DirectoryItem {
         try IDText.checkTitle(title, field: "article.title")
         text = Self.plainLines(text)
         try validateLanguage()
+        try validatePlacement()
         try validateQuestions()
         guard !aiApproved || isPublic && !text.isEmpty else {
             throw .invalid(
@@ -57,6 +58,21 @@ extension ArticleRecord: DirectoryItem {
         }
     }
 
+    private mutating func validatePlacement() throws(SystemRefusal) {
+        (category, externalID) = (Self.oneLine(category), Self.oneLine(externalID))
+        let levels = categoryLevels
+        guard levels.count <= Article.categoryLevelsMax else {
+            throw .tooMany(field: "article.category", limit: UInt32(Article.categoryLevelsMax))
+        }
+        guard !levels.contains(where: \.isEmpty) else {
+            throw .invalid(field: "article.category", reason: "has a level without a name")
+        }
+        if !category.isEmpty { try IDText.checkTitle(category, field: "article.category") }
+        guard position <= Article.positionMax else {
+            throw .invalid(field: "article.position", reason: "is above \(Article.positionMax)")
+        }
+    }
+
     private mutating func validateQuestions() throws(SystemRefusal) {
         let field = "article.questions"
         var seen: Set<TextKey> = []
@@ -64,9 +80,8 @@ extension ArticleRecord: DirectoryItem {
             !$0.isEmpty && seen.insert(TextKey($0)).inserted
         }
         try Validation.count(questions.count, max: SystemLimits.questionsMax, field: field)
-        let bytes = questions.reduce(text.utf8.count) { $0 + $1.utf8.count }
-        guard bytes <= SystemLimits.articleBytesMax else {
-            throw .tooLong(field: field, limit: UInt32(SystemLimits.articleBytesMax))
+        guard bytes - text.utf8.count <= SystemLimits.questionsBytesMax else {
+            throw .tooLong(field: field, limit: UInt32(SystemLimits.questionsBytesMax))
         }
     }
 
@@ -91,6 +106,19 @@ extension ArticleRecord {
 
     /// True if the AI agent may offer the article to a real customer.
     package var mayBeOffered: Bool { aiApproved && !isSample }
+
+    /// The names of the category and its subcategories. A slash within a word, as in "SSL/TLS",
+    /// belongs to the name.
+    package var categoryLevels: [String] {
+        guard !category.isEmpty else { return [] }
+        let words = category.utf8.split(separator: 0x20).map { Array($0) }
+        return words.split(separator: [0x2F] as [UInt8], omittingEmptySubsequences: false).map {
+            String(decoding: Array($0.joined(separator: [0x20] as [UInt8])), as: UTF8.self)
+        }
+    }
+
+    /// The size of the text and the example questions.
+    var bytes: Int { questions.reduce(text.utf8.count) { $0 + $1.utf8.count } }
 
     /// The earlier versions that have a row, oldest first: the latest ones, and those that brought
     /// the latest texts. Replies link to texts, and any agent can make versions by adding questions.

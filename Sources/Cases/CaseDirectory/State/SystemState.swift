@@ -49,6 +49,7 @@ package struct SystemState: Sendable, Equatable {
     private var tokensByUser = Table<TextKey, [String]>()
     /// The sorted keys of each person's views. The shared ones are under the empty text.
     var viewsByPerson = Table<TextKey, [String]>()
+    package internal(set) var articleTotals = ArticleTotals()
     /// How many tokens are sessions.
     private(set) var sessionCount = 0
     /// The number of users per role, indexed by the role's raw value.
@@ -107,6 +108,7 @@ package struct SystemState: Sendable, Equatable {
         case .notificationMark(let mark): markTable[TextKey(mark.user.rawValue)] = mark
         case .token(let token): storeToken(token)
         case .view(let view): setView(view, isPresent: true)
+        case .article(let article): setArticle(article, isPresent: true)
         case .notice(let notice): noticeTable[TextKey(notice.user.rawValue)] = notice
         case .night(let night): storeNight(night)
         case .result(let result): results.insert(result)
@@ -131,6 +133,7 @@ package struct SystemState: Sendable, Equatable {
         case .notificationMark(let mark): markTable[TextKey(mark.user.rawValue)] = nil
         case .token(let token): eraseToken(token)
         case .view(let view): setView(view, isPresent: false)
+        case .article(let article): setArticle(article, isPresent: false)
         case .notice(let notice): noticeTable[TextKey(notice.user.rawValue)] = nil
         case .night(let night): archiveRuns.removeAll { $0.number == night.number }
         case .result(let result): results.remove(result.digest)

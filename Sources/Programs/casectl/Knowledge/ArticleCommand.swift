@@ -13,7 +13,7 @@ struct ArticleCommand: AsyncParsableCommand {
             EXAMPLES
               casectl article add returns --title "Returning a lamp" --text - < returns.md
               casectl article set returns --public --question "Can I send it back?"
-              casectl article set returns --ai-approved
+              casectl article set returns --ai-approved --category "Orders / Returns"
               casectl article import help/
               casectl article versions returns
             """,
@@ -67,11 +67,22 @@ struct ArticleCommand: AsyncParsableCommand {
         @Option(help: "The title. A new article's default is its slug.") var title: String?
         @Option(help: "The text in Markdown. Use - for standard input.") var text: String?
         @Option(help: "An example question to add. Repeatable.") var question: [String] = []
+        @Option(help: "The category in the help center, such as 'Billing / Refunds'. '' for none.")
+        var category: String?
+
+        @Option(help: "The position in the help center, lowest first. 0 sorts last, by title.")
+        var position: UInt32?
+
+        @Option(help: "The article's ID in the help center that it came from, for redirects.")
+        var externalId: String?
+
         @OptionGroup var switches: Switches
 
         func change() throws -> ArticleChange {
             var change = ArticleChange(name: slug, defaultTitle: slug, questions: question)
             (change.title, change.text) = (title, try text.map(Texts.read))
+            (change.category, change.position) = (category, position)
+            change.externalID = externalId
             switches.apply(to: &change)
             return change
         }
@@ -157,6 +168,9 @@ struct ArticleCommand: AsyncParsableCommand {
             var lines = FieldLines()
             lines.add("slug", article.slug)
             lines.add("title", article.title)
+            lines.add("category", article.category)
+            lines.add("position", article.position == 0 ? "" : "\(article.position)")
+            lines.add("external ID", article.externalID)
             lines.add("language", article.language)
             lines.add("public", article.public ? "yes" : "no")
             lines.add("AI approved", article.aiApproved ? "yes" : "no")
@@ -178,7 +192,10 @@ struct ArticleCommand: AsyncParsableCommand {
         func run(_ session: Session) async throws {
             try session.show(
                 try await session.client.articles.list(query: query.joined(separator: " ")),
-                columns: ["slug", "public", "ai_approved", "language", "question_count", "title"]
+                columns: [
+                    "slug", "public", "ai_approved", "language", "question_count", "category",
+                    "position", "title",
+                ]
             )
         }
     }
@@ -239,9 +256,13 @@ struct ArticleChange {
     var language: String?
     var isPublic: Bool?
     var aiApproved: Bool?
+    var category: String?
+    var position: UInt32?
+    var externalID: String?
 
     var onlyAddsQuestions: Bool {
         title == nil && text == nil && language == nil && isPublic == nil && aiApproved == nil
+            && category == nil && position == nil && externalID == nil
     }
 
     /// Returns `stored` after the change, or a new article.
@@ -250,6 +271,9 @@ struct ArticleChange {
         article.title = title ?? article.title
         article.text = text ?? article.text
         article.language = language ?? article.language
+        article.category = category ?? article.category
+        article.position = position ?? article.position
+        article.externalID = externalID ?? article.externalID
         article.public = isPublic ?? article.public
         article.aiApproved = aiApproved ?? (article.aiApproved && article.public)
         article.questions += questions

@@ -27,6 +27,20 @@ import Testing
         return .put(article)
     }
 
+    /// Stores articles of Eva's without commands, which would take seconds.
+    private mutating func fill(_ count: Int, text: String = "") {
+        for number in 0..<count {
+            let article = ArticleRecord(
+                name: "a\(number)",
+                title: "A",
+                text: text,
+                version: 1,
+                updatedBy: eva
+            )
+            cluster.state.setArticle(article, isPresent: true)
+        }
+    }
+
     private var earlierVersions: [UInt64] {
         get throws {
             try cluster.rows.filter { $0.key.kind == RecordKind.articleVersion.rawValue }
@@ -100,6 +114,9 @@ import Testing
             ("title", put { $0.title = " " }), ("title", put { $0.title = long(257) }),
             ("language", put { $0.language = "Swedish" }),
             ("language", put { $0.language = "sv-" }),
+            ("category", put { $0.category = "Billing /" }),
+            ("category", put { $0.category = "1 / 2 / 3 / 4 / 5 / 6 / 7" }),
+            ("position", put { $0.position = 1_000_001 }),
             ("ai_approved", put { $0.aiApproved = true }),
             ("ai_approved", put { ($0.isPublic, $0.aiApproved, $0.text) = (true, true, "\n") }),
             ("questions", put { $0.questions = (0...1_000).map { "\($0)" } }),
@@ -112,18 +129,29 @@ import Testing
     }
 
     @Test mutating func theNumberOfArticlesIsLimited() {
-        for number in 0..<500 { cluster.must(put { $0.name = "a\(number)" }) }
-        #expect(cluster.apply(.put(lamp)).refusal == .tooMany(field: "articles", limit: 500))
+        fill(SystemLimits.articlesMax - 1)
+        cluster.must(put { $0.name = "last" })
+        #expect(cluster.apply(.put(lamp)).refusal == .tooMany(field: "articles", limit: 2_000))
         cluster.must(put { ($0.name, $0.text) = ("a0", "Changed") })
+    }
+
+    @Test mutating func theSizeOfAllArticlesIsLimited() {
+        let text = String(repeating: "x", count: 64 << 10)
+        fill(511, text: text)
+        let (last, limit) = (put { $0.text = text }, UInt32(32 << 20))
+        let forAgents = SystemRefusal.tooLong(field: "articles", limit: 31 << 20)
+        #expect(cluster.apply(last, by: eva).refusal == forAgents)
+        #expect(cluster.apply(last, by: sam).refusal == nil)
+        let more = put { $0.name = "more" }
+        #expect(cluster.apply(more).refusal == .tooLong(field: "articles", limit: limit))
+        #expect(cluster.apply(put { $0.text = "Shorter" }, by: eva).refusal == nil)
+        cluster.must(more, .remove(.article, "lamp"), .remove(.article, "more"), last)
     }
 
     @Test mutating func oneAgentCannotTakeTheLastPlaces() {
         let bo = UserID("bo")
         cluster.must(.putUser(.agent("bo")))
-        for number in 0..<SystemLimits.articlesOpenMax {
-            let command = put { $0.name = "a\(number)" }
-            #expect(cluster.apply(command, by: eva).refusal == nil)
-        }
+        fill(SystemLimits.articlesOpenMax)
         let (more, changed) = (put { $0.name = "more" }, put { ($0.name, $0.text) = ("a0", "New") })
         #expect(cluster.apply(more, by: eva).refusal == .tooMany(field: "articles", limit: 10))
         #expect(cluster.apply(changed, by: eva).refusal == nil)

@@ -193,6 +193,8 @@ extension SystemRecord {
                 "display_name": article.title, "language": article.language,
                 "public": article.isPublic ? "true" : "", "version": "\(article.version)",
                 "ai_approved": article.aiApproved ? "true" : "",
+                "category": article.category, "external_id": article.externalID,
+                "position": article.position == 0 ? "" : String(article.position),
                 "question_count": article.questions.isEmpty ? "" : "\(article.questions.count)",
             ].filter { !$0.value.isEmpty }
         case .queue(let queue):

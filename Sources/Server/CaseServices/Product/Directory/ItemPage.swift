@@ -32,13 +32,15 @@ struct ItemPage: Sendable {
         try self.init(path, request)
     }
 
-    /// Builds the response from a whole list in any order. `key` defaults to `name`.
+    /// Builds the response from a whole list in any order. `key` defaults to `name`. `includes`
+    /// is asked only until the page is full, so it may be slow.
     func cut<Item, Entry: CallMessage, Response: DirectoryPage>(
         _ items: [Item],
         of state: SystemState,
         into entries: WritableKeyPath<Response, [Entry]>,
         name: (Item) -> String,
         key: ((Item) -> String)? = nil,
+        includes: (Item) -> Bool = { _ in true },
         render: (Item) -> Entry
     ) -> Response {
         var rest: [(key: String, index: Int)] = []
@@ -52,7 +54,7 @@ struct ItemPage: Sendable {
         var response = Response()
         response.directoryVersion = state.directoryVersion
         var last = ""
-        for row in rest {
+        for row in rest where includes(items[row.index]) {
             let entry = render(items[row.index])
             guard budget.take(entry.encodedBytes.count) else {
                 response.nextPageToken = paging.token(after: last)

@@ -50,7 +50,9 @@ struct SampleArticles: Sendable {
             language: values(after: "language: ").joined(),
             isPublic: front.contains("public: true"),
             aiApproved: front.contains("ai_approved: true"),
-            questions: values(after: "  - ")
+            questions: values(after: "  - "),
+            category: values(after: "category: ").joined(),
+            position: UInt32(values(after: "position: ").joined()) ?? 0
         )
     }
 }

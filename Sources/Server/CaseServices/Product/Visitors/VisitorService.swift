@@ -69,7 +69,7 @@ struct VisitorService: Sendable {
             $0.email = state.mailSender(for: widget.queue, writtenTo: [])?.address ?? ""
             $0.sendsEmail = state.mailContext != nil && !$0.email.isEmpty
             $0.aiAgent = state.assistantServes(widget.queue) && !wouldSuspend
-            $0.hasArticles = state.articles.contains(where: \.isPublic)
+            $0.hasArticles = state.articleTotals.publicCount > 0
             $0.messageBytesMax = UInt32(state.settings.visitorLineBytes)
         }
     }

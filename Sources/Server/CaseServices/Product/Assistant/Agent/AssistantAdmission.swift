@@ -7,7 +7,7 @@ import Primitives
 extension SystemState {
     /// True if the queue has the AI agent switched on, and there is an article that it may offer.
     func assistantServes(_ id: QueueID) -> Bool {
-        queue(id)?.hasAssistant == true && articles.contains(where: \.mayBeOffered)
+        queue(id)?.hasAssistant == true && articleTotals.offerCount > 0
     }
 }
 
