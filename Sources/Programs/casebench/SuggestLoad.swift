@@ -15,7 +15,7 @@ struct SuggestLoad: AsyncParsableCommand {
     @OptionGroup var target: TargetOptions
 
     @Option(help: "The number of articles.")
-    var articles: Int = 500
+    var articles: Int = 2_000
 
     @Option(help: "The size of each article's text, in bytes.")
     var bytes: Int = 16_000
@@ -23,11 +23,11 @@ struct SuggestLoad: AsyncParsableCommand {
     @Option(help: "Seconds to wait before memory is read, so that freed pages are returned.")
     var settle: Int = 15
 
-    private static let limitMs = 20.0
-    private static let memoryBytesMax: Int64 = 30_000_000
+    private static let limitMs = 50.0
+    private static let memoryBytesMax: Int64 = 120_000_000
 
     func validate() throws {
-        guard (1...500).contains(articles) else { throw ValidationError("--articles: 1 to 500") }
+        guard (1...2_000).contains(articles) else { throw ValidationError("--articles: 1 to 2000") }
         guard (100...16_000).contains(bytes) else { throw ValidationError("--bytes: 100 to 16000") }
         guard (0...600).contains(settle) else { throw ValidationError("--settle: 0 to 600") }
     }
@@ -62,7 +62,7 @@ struct SuggestLoad: AsyncParsableCommand {
         let atOnce = Int64(try await client.cluster.load().residentBytes) - before
         try await Task.sleep(for: .seconds(settle))
         let grown = Int64(try await client.cluster.load().residentBytes) - before
-        let verdict = grown > Self.memoryBytesMax ? "; MISSES 30 MB" : ""
+        let verdict = grown > Self.memoryBytesMax ? "; MISSES 120 MB" : ""
         print(
             "the node's memory with \(articles) articles: \(atOnce / 1_000_000) MB more at once, "
                 + "\(grown / 1_000_000) MB after \(settle) s\(verdict)"

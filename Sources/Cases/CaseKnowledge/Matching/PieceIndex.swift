@@ -1,11 +1,39 @@
 /// The words of an article.
 package struct ArticleText: Sendable {
+    /// The most bytes of an article's body that count.
+    static let bodyBytesMax = 16 << 10
+
     package let title: String
     package let questions: [String]
     package let body: String
 
+    /// `body` is Markdown. Only its start counts, without the addresses of links and images.
     package init(title: String, questions: [String] = [], body: String = "") {
-        (self.title, self.questions, self.body) = (title, questions, body)
+        (self.title, self.questions) = (title, questions)
+        self.body = String(Self.withoutAddresses(body).prefix(bytes: Self.bodyBytesMax))
+    }
+
+    /// Drops `](address)`, `{#anchor}` and `://address`, each up to the next white space at most.
+    /// Their pieces would make all articles with images alike.
+    private static func withoutAddresses(_ text: String) -> String {
+        var (kept, isAddress) = ([UInt8](), false)
+        var (last, beforeLast): (UInt8, UInt8) = (0, 0)
+        for byte in text.utf8 {
+            if isAddress { isAddress = byte > 0x20 && byte != 0x29 && byte != 0x7D }
+            if !isAddress {
+                guard kept.count <= bodyBytesMax + 4 else { break }
+                let isURL = beforeLast == 0x3A && last == 0x2F && byte == 0x2F
+                isAddress = isURL || last == 0x5D && byte == 0x28 || last == 0x7B && byte == 0x23
+                // The scheme goes too.
+                while isURL, let end = kept.last, end == 0x3A || end == 0x2F || (0x61...0x7A) ~= end
+                {
+                    kept.removeLast()
+                }
+                if !isAddress { kept.append(byte) }
+            }
+            (beforeLast, last) = (last, byte)
+        }
+        return String(decoding: kept, as: UTF8.self)
     }
 }
 
@@ -53,10 +81,10 @@ struct PieceBlock: Sendable {
     static let articlesMax = 32
     static let bucketCount = 1 << 15
     static let piecesOfBucket = 1 << 7
-    /// The most pieces of one article. It bounds 500 articles to 10 MB, and 16 kB of English have
+    /// The most pieces of one article. It bounds 2,000 articles to 40 MB, and 16 kB of English have
     /// about as many.
     static let piecesMax = 8_192
-    /// The most bytes that count of an article's title and questions, and of its body.
+    /// The most bytes that count of an article's title and questions.
     static let textBytesMax = 32 << 10
     /// The count that each level stands for. Only the logarithm of a count matters.
     static let levels: [UInt32] = [1, 2, 3, 4, 5, 6, 8, 10, 13, 17, 24, 34, 50, 80, 140, 256]
@@ -77,7 +105,7 @@ struct PieceBlock: Sendable {
         postings.reserveCapacity(articles.count * Self.piecesMax)
         keptShares = articles.enumerated().map { number, article in
             let head = ([article.title] + article.questions).joined(separator: "\n")
-            let pieces = Pieces([head, article.body].map { $0.prefix(bytes: Self.textBytesMax) })
+            let pieces = Pieces([head.prefix(bytes: Self.textBytesMax), article.body[...]])
             return Self.append(pieces, of: UInt32(number), to: &postings)
         }
         var starts = [UInt32](repeating: 0, count: Self.bucketCount + 1)

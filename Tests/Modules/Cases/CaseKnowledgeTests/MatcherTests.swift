@@ -99,6 +99,16 @@ import Testing
         #expect(best(all.suffix(3).joined(separator: " "), among: articles + [long]) == 4)
     }
 
+    @Test func onlyTheStartOfAnArticleCountsAndNoAddress() {
+        let links =
+            "![A fuse](/help/images/0a1b) see https://post.example/label {#x} [här](/help/b)."
+        #expect(ArticleText(title: "", body: links).body == "![A fuse]) see  {} [här]).")
+        let start = String(repeating: "lamp ", count: 3_300)
+        let long = ArticleText(title: "Lamps", body: "xylophone \(start) zygote")
+        #expect(long.body.utf8.count == 16 << 10)
+        #expect(best("zygote", among: articles + [long]) == nil)
+    }
+
     @Test func embeddingsAreMixedInUnlessNothingIsAlike() {
         let vectors: [[Float]] = [[1, 0, 0], [0, 1, 0]]
         let question: [[Float]] = [[0, 0, 1], [0, 1, 0]]
