@@ -89,6 +89,20 @@ private struct Turn: Equatable {
         }
     }
 
+    @Test func anArticleWithATableIsOfferedWithItsFirstParagraph() async throws {
+        try await withAgent { centre, node, outbox in
+            let text = "Pull the plug first.\n\n| Amperage |\n|---|\n| 2 |"
+            try await node.ctl("article set fuse --text", text)
+            _ = try await centre.ask("ann", dark)
+            let email = try await outbox.email { _ in true }
+            check(
+                email.text,
+                has: "\(fuse.title)\nhttps://desk.example.com/help/fuse\nPull the plug"
+            )
+            check(email.text, lacks: "Amperage")
+        }
+    }
+
     @Test func anEmailGetsArticlesInItsOneAcknowledgementAndStaysTheTeams() async throws {
         try await withAgent { centre, node, outbox in
             let id = try await centre.ask("ann", "\(dark), and it smells burnt")

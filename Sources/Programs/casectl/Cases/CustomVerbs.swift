@@ -1,6 +1,7 @@
 import ArgumentParser
 import CaseClient
 import CaseLabels
+import CommonMark
 import Foundation
 
 // These case subcommands are written by hand, because their options differ from the fields of their
@@ -54,9 +55,14 @@ struct ReplyVerb: CaseVerb {
     }
 
     private func quoting(_ name: String, _ session: Session) async throws -> CaseOperation {
-        let article = try await session.client.articles.get(name)
+        var article = try await session.client.articles.get(name)
         guard article.public else {
             throw Failure(.badInput, "the article \(name) is internal: customers must not see it")
+        }
+        if let summary = Markdown.summary(of: article.text),
+            try await session.client.directory.me().role == .aiAgent
+        {
+            article.text = "\(Markdown.escaped(text: article.title))\n\n\(summary)"
         }
         let quote = ArticleQuote(try await session.client.cluster.settings()).text(of: article)
         let own = try text.read()

@@ -2,6 +2,7 @@ import CaseAPI
 import CaseDirectory
 import CaseLabels
 import CaseModel
+import CommonMark
 import Mail
 import Primitives
 import Translations
@@ -151,7 +152,8 @@ struct EmailComposer {
     }
 
     /// The articles that an acknowledgement offers, as they are now, and the button that closes the
-    /// case. Without a help center to link to, an article is sent whole.
+    /// case. Without a help center to link to, an article is sent whole, unless it is long or has
+    /// images or tables: such a one always has its first paragraph.
     private var offer: [EmailLayout.Block] {
         let site = settings.publicURL
         let articles = message.offered.compactMap { state.article($0) }.filter(\.mayBeOffered)
@@ -161,7 +163,7 @@ struct EmailComposer {
         ]
         for article in articles {
             let url = HelpLink.url(of: article.name, at: site)
-            let text = url == nil ? article.text : ""
+            let text = Markdown.summary(of: article.text) ?? (url == nil ? article.text : "")
             blocks.append(.article(title: article.title, url: url, text: text))
         }
         guard !link.isEmpty else { return blocks }
