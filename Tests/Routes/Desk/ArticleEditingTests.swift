@@ -90,6 +90,35 @@ import Testing
         }
     }
 
+    @Test func theEditorPublishesOnlyWhenASupervisorPressesPublish() async throws {
+        try await withOffice { _, node in
+            let (eva, sam) = try await (node.signIn("eva"), node.signIn("sam"))
+            try await node.ctl("article add fees --category Billing --external-id 7")
+            try await eva.visit("/new-article")
+            eva.see(["Save"], in: "main header button")
+            eva.see(1, of: "datalist option[value='Billing']")
+            let forged = ["title": "Mine", "text": "Free lamps.", "publish": "on"]
+            check(try await eva.post("/new-article", forged) >= 400)
+
+            try await sam.visit("/articles/fees/edit")
+            try await sam.press("Publish", ["text": "None.", "position": "first"])
+            sam.see("Enter a number", in: "#field-position-error")
+            try await sam.press("Save", ["position": "3", "category": "Billing / Fees"])
+            sam.see("Billing / Fees", in: ".article-list h3")
+            check(try await node.request(.get, "/help/fees").status, is: 404)
+            try await sam.visit("/articles/fees/edit")
+            try await sam.press("Publish")
+            sam.see("The article is published.")
+            check(try await node.request(.get, "/help/fees").text, has: "None.")
+            let stored = try await node.ctl("article list")
+            check(stored.items.count, is: 1)
+            check(
+                stored[0].pick("category", "position", "external_id"),
+                is: ["Billing / Fees", 3, "7"]
+            )
+        }
+    }
+
     @Test func filesAreImportedTwiceAndExported() async throws {
         try await withNode { node in
             func imported(_ words: String, _ input: String = "") async throws -> [String: JSON] {

@@ -3,8 +3,6 @@ import Translations
 import WebPages
 
 /// The forms that write an article, or one example question.
-///
-/// The editor has no switches: a supervisor approves a text as its readers get it, on `ArticlePage`.
 struct ArticleEditor {
     let frame: ArticleFrame
     let form: Form
@@ -40,19 +38,63 @@ struct ArticleEditor {
                 "One on each line, in the customers' own words. Five or more make the article much easier to find. Customers never see them."
             )
         )
-        let live: HTML? =
-            stored?.public == true
-            ? "<small>\(t("This article is public. Customers get the new text at once."))</small>"
-            : nil
+        let language = form.field(
+            "language",
+            t("Language"),
+            .select([("", t("Not known"))] + languages)
+        )
         return page(
             stored == nil ? t("New article") : t("Edit article"),
-            submit: t("Save"),
+            buttons: buttons,
+            state: state,
             """
             \(Frame.hidden("version", form["version"]))\
             \(form.field("title", t("Title"), isRequired: true, attributes: #"autocomplete="off" \#(focus)"#))\
-            \(text)\(questions)\(form.field("language", t("Language"), .select([("", t("Not known"))] + languages)))\(live)
+            \(text)<div class="placement">\(placement)\(language)</div>\(questions)
             """
         )
+    }
+
+    /// Enter in a field presses the first button, so it never publishes an internal article.
+    private var buttons: HTML {
+        guard frame.session.publishesArticles else { return Self.primary(t("Save")) }
+        let save: HTML? = stored?.public == true ? nil : "<button>\(t("Save"))</button>"
+        return
+            #"\#(save)<button class="primary" name="publish" value="on">\#(t("Publish"))</button>"#
+    }
+
+    /// Says who can read the article now, and what the buttons do about that.
+    private var state: HTML {
+        let isPublic = stored?.public == true
+        var effect = t("Only staff can read it, until a supervisor or an admin publishes it.")
+        if isPublic {
+            effect = t("Customers get your changes as soon as you publish them.")
+        } else if frame.session.publishesArticles {
+            effect = t("Save keeps it for staff only. Publish shows it to everybody.")
+        }
+        return "<p><b>\(isPublic ? t("Public") : t("Internal"))</b><small>\(effect)</small></p>"
+    }
+
+    private var placement: HTML {
+        let used = frame.groups.filter { !$0.category.isEmpty }
+            .map { group -> HTML in #"<option value="\#(group.category)"></option>"# }
+        let category = form.field(
+            "category",
+            t("Category"),
+            hint: t("Choose one, or type a new one. For a subcategory: Billing / Refunds."),
+            attributes: #"list="categories" autocomplete="off""#
+        )
+        let position = form.field(
+            "position",
+            t("Position"),
+            hint: t("Lowest first. Articles without a number follow, by title."),
+            attributes: #"inputmode="numeric" autocomplete="off""#
+        )
+        return #"\#(category)<datalist id="categories">\#(used)</datalist>\#(position)"#
+    }
+
+    private static func primary(_ label: String) -> HTML {
+        #"<button class="primary">\#(label)</button>"#
     }
 
     /// The page that adds one question to `stored`.
@@ -68,12 +110,17 @@ struct ArticleEditor {
         )
         return page(
             t("Add an example question"),
-            submit: t("Add"),
+            buttons: Self.primary(t("Add")),
             "<p>\(t.markup("Similar questions will then find the article \(title)."))</p>\(field)"
         )
     }
 
-    private func page(_ title: String, submit: String, _ fields: HTML) -> HTML {
+    private func page(
+        _ title: String,
+        buttons: HTML,
+        state: HTML = .nothing,
+        _ fields: HTML
+    ) -> HTML {
         let warning = t(
             "Remove names, addresses and order numbers. Erasing a customer does not change articles."
         )
@@ -84,7 +131,7 @@ struct ArticleEditor {
             """
             <main class="article editing"><form method="post" action="\(action)" novalidate data-edits>\
             <header><div class="row"><h1>\(title)</h1><a class="button bare" href="\(origin)" data-discards>\(t("Cancel"))</a>\
-            <button class="primary">\(submit)</button></div></header>\
+            \(buttons)</div>\(state)</header>\
             <div class="fields">\(Frame.hidden("key", key))\(notice)\(note)\(fields)</div></form></main>
             """
         )
@@ -113,14 +160,24 @@ extension FormValues {
         self.init([
             "title": article.title, "text": article.text, "language": article.language,
             "questions": article.questions.joined(separator: "\n"), "version": "\(article.version)",
+            "category": article.category,
+            "position": article.position == 0 ? "" : String(article.position),
         ])
     }
 }
 
 extension Article {
-    /// Takes the editor's values. `base` is the version that the editor was opened with: questions
-    /// that others have added or removed since then stay so.
-    mutating func take(_ form: Form, openedWith base: Article) {
+    /// Takes the editor's values. `base` is the version that the editor was opened with: others'
+    /// changes of the questions, the category and the position since then stay.
+    mutating func take(_ form: inout Form, openedWith base: Article) {
+        let number: UInt32? = form["position"].isEmpty ? 0 : UInt32(form["position"])
+        if let number, number <= Self.positionMax {
+            if number != base.position { position = number }
+        } else {
+            form.reject("position", form.t("Enter a number from 1 to \(Int(Self.positionMax))."))
+        }
+        if form["category"] != base.category { category = form["category"] }
+        if form["publish"] == "on" { self.public = true }
         (title, text, language) = (form["title"], form.values["text"], form["language"])
         let typed = form["questions"].split(whereSeparator: \.isNewline).map(String.init)
         let (before, now) = (Set(base.questions), Set(questions))

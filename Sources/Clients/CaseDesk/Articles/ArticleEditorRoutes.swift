@@ -119,7 +119,7 @@ extension DeskRoutes {
         var (form, article) = (given, Article())
         let stem = Article.name(for: form.required("title"))
         let key = form["key"].isEmpty ? client.makeKey() : form["key"]
-        article.take(form, openedWith: article)
+        article.take(&form, openedWith: Article())
         // Each name has its own key, so a form that is sent twice ends at the same name.
         for number in 1...Self.namesTriedMax where form.isValid {
             article.slug = number == 1 ? stem : Article.name(for: "\(stem)-\(number)")
@@ -129,7 +129,7 @@ extension DeskRoutes {
                     token: session.token
                 )
                 try await client.articles.put(article, createOnly: true, options: options)
-                return .redirect(to: "\(ArticleFrame.path(article.slug))?done=saved")
+                return .redirect(to: article.pathAfterSaving)
             } catch {
                 guard Self.isForms(error) else { throw error }
                 if error.kind != .exists || number == Self.namesTriedMax {
@@ -153,14 +153,14 @@ extension DeskRoutes {
         let stored = try await client.articles.get(context.article(), options: session.call)
         let base = try await version(UInt64(form["version"]) ?? 0, of: stored.slug, session)
         var new = stored
-        new.take(form, openedWith: base ?? Article())
+        new.take(&form, openedWith: base ?? Article())
         let isOvertaken =
             base?.hasWords(of: stored) != true && !new.hasWords(of: stored)
             && UInt64(form["replaces"]) != stored.version
         if form.isValid, !isOvertaken {
             do throws(CaseClientError) {
                 try await client.articles.put(new, options: session.call)
-                return .redirect(to: "\(ArticleFrame.path(new.slug))?done=saved")
+                return .redirect(to: new.pathAfterSaving)
             } catch {
                 guard Self.isForms(error) else { throw error }
                 form.reject(article: error)
@@ -200,10 +200,19 @@ extension DeskRoutes {
     }
 }
 
+extension Article {
+    fileprivate var pathAfterSaving: String {
+        let step: ArticlePage.Step = self.public ? .published : .saved
+        return "\(ArticleFrame.path(slug))?done=\(step.rawValue)"
+    }
+}
+
 extension Form {
     fileprivate mutating func reject(article error: CaseClientError) {
         switch error.field {
         case "article.ai_approved": reject("text", t("This field is required."))
+        case "article.text" where error.kind == .invalid:
+            reject("text", t("This text is too complex to show. Split it into several articles."))
         case "articles": reject("", t("There is no room for more articles. Delete one first."))
         default: reject(error, fields: ["slug": "title", "version": ""])
         }

@@ -9,15 +9,33 @@ struct ArticleFrame {
     /// Not below `home`, because an article may be named "new".
     static let new = "/new-article"
 
+    /// With more articles than this, the list has only those of one category.
+    private static let rowsMax = 200
+
     let session: Session
     /// The articles that match `words`, without their texts.
     let articles: [Article]
     /// The filter, which links to other articles keep.
     let words: String
+    /// The category whose articles are listed, if there are too many to list them all.
+    var openCategory: String?
 
     private var t: Language { session.t }
 
     static func path(_ name: String) -> String { "\(home)/\(name)" }
+
+    /// The articles by category, in the help center's order. Those without one come last.
+    var groups: [(category: String, articles: [Article])] {
+        let sorted =
+            articles
+            .map { (key: Article.orderKey(position: $0.position, title: $0.title), article: $0) }
+            .sorted { $0.key < $1.key }.map(\.article)
+        var groups = Dictionary(grouping: sorted, by: \.category)
+        let names: [String] = sorted.map(\.category).filter { !$0.isEmpty } + [""]
+        return names.compactMap { name in
+            groups.removeValue(forKey: name).map { (category: name, articles: $0) }
+        }
+    }
 
     /// Renders the whole page. `current` is the open article's name.
     func page(title: String, current: String = "", _ panes: HTML) -> HTML {
@@ -74,32 +92,42 @@ struct ArticleFrame {
             <a class="button icon" href="\(Self.new)" data-key="N" aria-label="\(t("New article"))" title="\(t("New article")) (N)">\
             \(Icon.plus.html())</a>
             """
-        let sorted = articles.map { (key: $0.title.lowercased(), article: $0) }
-            .sorted { $0.key < $1.key }.map(\.article)
-        let groups = [
-            (t("Public", context: "articles"), true), (t("Internal", context: "articles"), false),
-        ]
-        .map { title, isPublic -> HTML in
-            let rows = sorted.filter { $0.public == isPublic }.map { row($0, current) }
-            return rows.isEmpty
-                ? .nothing
-                : #"<h3>\#(title)<span class="count">\#(rows.count)</span></h3><ul>\#(rows)</ul>"#
+        let all = groups
+        let open = openCategory ?? articles.first { $0.slug == current }?.category
+        let sections = all.map { group -> HTML in
+            let name: HTML =
+                group.category.isEmpty
+                ? "\(t("No category"))" : #"<span translate="no">\#(group.category)</span>"#
+            let title: HTML = #"\#(name)<span class="count">\#(group.articles.count)</span>"#
+            guard articles.count <= Self.rowsMax || all.count == 1 || group.category == open else {
+                let address = "\(Self.home)?category=\(Self.escaped(group.category))"
+                return
+                    #"<h3><a href="\#(address)&amp;q=\#(Self.escaped(words))">\#(title)</a></h3>"#
+            }
+            let mark: HTML? = group.category == openCategory ? " data-open" : nil
+            let rows = group.articles.map { row($0, current) }
+            return "<h3\(mark)>\(title)</h3><ul>\(rows)</ul>"
         }
         let none: HTML =
             #"<p class="soft">\#(words.isEmpty ? t("No articles yet.") : t("No article has these words."))</p>"#
         return """
             <nav class="article-list" aria-label="\(t("Articles"))"><header><h2>\(t("Articles"))</h2>\(session.writesArticles ? new : nil)</header>\
             <form action="\(Self.home)"><input type="search" name="q" maxlength="\(SearchPage.wordsMax)" value="\(words)" data-key="F" \
-            aria-label="\(t("Filter articles"))" placeholder="\(t("Filter articles"))"></form>\(articles.isEmpty ? [none] : groups)</nav>
+            aria-label="\(t("Filter articles"))" placeholder="\(t("Filter articles"))"></form>\(articles.isEmpty ? [none] : sections)</nav>
             """
     }
 
+    private static func escaped(_ text: String) -> String {
+        text.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? ""
+    }
+
     private func row(_ article: Article, _ current: String) -> HTML {
-        let filter = words.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? ""
+        let filter = Self.escaped(words)
         let address = Self.path(article.slug) + (filter.isEmpty ? "" : "?q=\(filter)")
         let mark: HTML? = article.slug == current ? #" aria-current="true""# : nil
         let count = Int(article.questionCount)
         let facts = [
+            article.public ? t("Public") : t("Internal"),
             article.updatedBy.isEmpty ? t("Sample") : "",
             article.language.isEmpty ? "" : t.name(ofLanguage: article.language),
             article.textBytes == 0 ? t("No text yet") : "",

@@ -7,7 +7,7 @@ import WebPages
 struct ArticlePage {
     /// The outcome of the step that led to the page.
     enum Step: String {
-        case saved, restored, question, stale
+        case saved, published, restored, question, stale
     }
 
     let frame: ArticleFrame
@@ -60,12 +60,14 @@ struct ArticlePage {
             "\(session.publishesArticles ? delete : nil)\(session.mayEdit(article) ? edit : nil)"
         let language: HTML? =
             shown.language.isEmpty ? nil : "<span>\(t.name(ofLanguage: shown.language))</span>"
+        let category: HTML? =
+            article.category.isEmpty ? nil : #"<span translate="no">\#(article.category)</span>"#
         let (when, who) = (Frame.time(shown.updatedAtMs), name(of: shown))
         let changed =
             shown.updatedBy.isEmpty ? when : t.markup("Changed by \(who), \(when)")
         return """
             <header><div class="row">\(frame.back)<h1 translate="no">\(shown.title)</h1>\(earlier == nil ? actions : nil)</div>\
-            <p><b>\(article.public ? t("Public") : t("Internal"))</b>\(language)<small class="push">\(changed)</small></p></header>
+            <p><b>\(article.public ? t("Public") : t("Internal"))</b>\(category)\(language)<small class="push">\(changed)</small></p></header>
             """
     }
 
@@ -93,6 +95,7 @@ struct ArticlePage {
     private var strip: Strip? {
         switch step {
         case .saved: Strip(text: "\(t("The article is saved."))")
+        case .published: Strip(text: "\(t("The article is published."))")
         case .restored: Strip(text: "\(t("The version is restored."))")
         case .question: Strip(text: "\(t("The question is added."))")
         case .stale, nil: nil

@@ -59,7 +59,8 @@ extension DeskRoutes {
                 return .redirect(to: Self.home(of: session.me))
             }
             let query = try FormValues(query: request)
-            let frame = try await articleFrame(session, words: query["q"])
+            var frame = try await articleFrame(session, words: query["q"])
+            frame.openCategory = query.given("category")
             do {
                 return html(try await body(frame, context, query))
             } catch let error as CaseClientError

@@ -7,3 +7,4 @@ document.addEventListener("click", ({ target }) => {
 });
 
 document.querySelector(".article-list [aria-current]")?.scrollIntoView({ block: "nearest" });
+document.querySelector(".article-list [data-open]")?.scrollIntoView();
