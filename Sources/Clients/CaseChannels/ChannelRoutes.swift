@@ -18,6 +18,7 @@ package struct ChannelRoutes: Sendable {
     let calls: CallRelay
     let now: @Sendable () -> Date
     let logger: Logger
+    let helpCompany = HelpCompany()
 
     /// Makes clients of its own, so that strangers can't use up the staff's share of calls. `now` is
     /// the node's clock.

@@ -4,7 +4,7 @@ import Hummingbird
 import Translations
 import WebPages
 
-/// The frame of the web form and the help center: one card with the company's brand. It names the
+/// The frame of the web form and the help center: a page with the company's brand. It names the
 /// company, never this product.
 struct CustomerCard {
     let t: Language
@@ -25,7 +25,7 @@ struct CustomerCard {
     func response(
         title: String,
         head: HTML,
-        _ content: HTML,
+        body: HTML,
         status: HTTPResponse.Status,
         policy: String
     ) -> Response {
@@ -33,7 +33,7 @@ struct CustomerCard {
             <!doctype html><html lang="\(t.code)"><head><meta charset="utf-8">
             <meta name="viewport" content="width=device-width, initial-scale=1"><title>\(title) – \(company)</title>
             <link rel="icon" href="data:,">\(head)\(brand.styleLink)</head>
-            <body><main>\(content)</main></body></html>
+            <body>\(body)</body></html>
             """
         var response = Response(page, status: status)
         response.headers[.contentSecurityPolicy] =

@@ -116,9 +116,11 @@ import Testing
                 ).status,
                 is: 413
             )
+            try await node.set("company-name", to: "Lamp & Co")
+            check(try await node.request(.get, "/help").text, has: "Lamp &amp; Co")
             try await node.set("requester-rate", to: "2")
             let flood = (0..<40).map { _ in
-                Task { try await node.request(.get, "/help?q=lamp", from: "192.0.2.9").status }
+                Task { try await node.request(.get, "/help?q=lamp", from: "192.0.2.9") }
             }
             check(try await node.request(.get, "/help/returns", from: "192.0.2.10").status, is: 200)
             check(
@@ -130,7 +132,11 @@ import Testing
                 is: 303
             )
             var statuses: Set<Int> = []
-            for search in flood { statuses.insert(try await search.value) }
+            for search in flood {
+                let page = try await search.value
+                statuses.insert(page.status)
+                check(page.text, has: "Lamp &amp; Co")
+            }
             check(statuses.isSuperset(of: [200, 429]), "\(statuses)")
         }
     }

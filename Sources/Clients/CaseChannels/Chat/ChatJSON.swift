@@ -81,9 +81,9 @@ struct ChatArticle: Encodable {
     /// Its text as HTML that is safe to embed, if the visitor has asked to read it.
     let html: String?
 
-    init(id: String, title: String, text: String? = nil) {
+    init(id: String, title: String, html: String? = nil) {
         (self.id, self.title, path) = (id, title, HelpLink.path(of: id))
-        html = text.map(Self.html)
+        self.html = html
     }
 
     /// The article's title is the frame's second level of headings.

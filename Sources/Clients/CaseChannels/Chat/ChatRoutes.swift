@@ -116,7 +116,7 @@ extension ChannelRoutes {
                 options: .forVisitor()
             )
             let article = found.articles.first.map {
-                ChatArticle(id: $0.slug, title: $0.title(language(of: request)), text: $0.text)
+                ChatArticle(id: $0.slug, title: $0.title(language(of: request)), html: $0.chatHtml)
             }
             return try Response(json: ["article": article])
         }

@@ -30,7 +30,7 @@ struct WebFormPage {
     static let assets = Assets(
         "form",
         in: "/form-assets",
-        prefixes: ["Form/"],
+        prefixes: ["Brand/", "Form/"],
         of: ChannelRoutes.sources
     )
 
@@ -190,7 +190,8 @@ struct WebFormPage {
         return card.response(
             title: title,
             head: hasScript ? Self.assets.links : Self.assets.styleLink,
-            #"<header><p>\#(card.mark)</p><h1>\#(title)</h1></header>\#(content)"#,
+            body:
+                #"<main><header><p>\#(card.mark)</p><h1>\#(title)</h1></header>\#(content)</main>"#,
             status: status,
             policy: "script-src 'self'; connect-src 'self'; "
                 + "form-action \(sites); frame-ancestors \(sites)"

@@ -1,20 +1,21 @@
 import CaseClient
-import CommonMark
 import HTTPTypes
 import Hummingbird
 import Translations
 import WebPages
 
-/// The pages of the help center. They have no script.
+/// The pages of the help center. They have no script, and no `id` that a heading's anchor could have.
 struct HelpPage {
     static let assets = Assets(
         "help",
         in: "/help-assets",
-        prefixes: ["Form/form.css", "Help/"],
+        prefixes: ["Brand/", "Help/"],
         of: ChannelRoutes.sources
     )
     /// The longest search, in characters.
     static let queryLengthMax = 300
+    /// An article with fewer headings needs no table of contents.
+    private static let headingsMin = 3
     /// The own names of common languages that the pages are not translated into.
     private static let languageNames = [
         "da": "Dansk", "de": "Deutsch", "es": "Español", "fi": "Suomi", "fr": "Français",
@@ -22,71 +23,96 @@ struct HelpPage {
     ]
 
     let t: Language
-    /// Empty if the cluster did not respond.
     let found: PublicArticles
+    /// The start of the pages' full addresses.
+    let site: String
 
     private var card: CustomerCard { CustomerCard(t, company: found.company, brand: found.brand) }
 
-    /// Lists every article, those in the reader's language first.
-    func list() -> Response {
-        guard !found.articles.isEmpty else {
-            return response(t("Help center"), "<p>\(t("There are no articles yet."))</p>")
+    // MARK: Lists
+
+    /// The home, or a category's page. `token` is that of the page, and empty for the first.
+    func category(_ slug: String, token: String) -> Response {
+        let path = slug.isEmpty ? HelpLink.home : HelpLink.path(ofCategory: slug)
+        let isEmpty = found.articles.isEmpty && found.categories.isEmpty
+        guard !isEmpty || slug.isEmpty && token.isEmpty else { return notFound() }
+        let none: HTML? = isEmpty ? "<p>\(t("There are no articles yet."))</p>" : nil
+        let next: HTML =
+            #"<p><a class="button" rel="next" href="\#(path)?page=\#(found.nextPageToken)">\#(t("Next page"))</a></p>"#
+        let content: HTML = "\(none)\(cards)\(lists)\(found.nextPageToken.isEmpty ? nil : next)"
+        let names = found.categories.map(\.name) + found.articles.map(\.title)
+        let head = head(
+            path + (token.isEmpty ? "" : "?page=\(token)"),
+            description: names.prefix(5).joined(separator: ", ")
+        )
+        guard let category = found.breadcrumb.last else {
+            return response(t("Help center"), isHome: true, head: head, content)
         }
+        let count = Int(category.articleCount)
+        let facts = t("\(count) article", "\(count) articles", count: count)
+        return response(
+            category.name,
+            head: head,
+            """
+            \(breadcrumb(found.breadcrumb.dropLast()))<hgroup><h1 dir="auto">\(category.name)</h1><p>\(facts)</p></hgroup>\(content)
+            """
+        )
+    }
+
+    /// The subcategories, those in the reader's language first.
+    private var cards: HTML? {
+        guard !found.categories.isEmpty else { return nil }
+        let sorted = found.categories.sorted {
+            rank($0.articles.first?.language ?? "") < rank($1.articles.first?.language ?? "")
+        }
+        let cards = sorted.map { category -> HTML in
+            let (path, count) = (HelpLink.path(ofCategory: category.slug), category.articleCount)
+            let all: HTML =
+                #"<a class="all" href="\#(path)">\#(t("See all \(Int(count)) articles"))</a>"#
+            return """
+                <section><h2 dir="auto"><a href="\(path)">\(category.name)</a></h2>\
+                <ul class="articles">\(Self.items(category.articles, t))</ul>\
+                \(Int(count) > category.articles.count ? all : nil)</section>
+                """
+        }
+        return #"<div class="cards">\#(cards)</div>"# as HTML
+    }
+
+    /// The page's own articles by language, the reader's first.
+    private var lists: [HTML] {
         let groups = Dictionary(grouping: found.articles) {
             $0.language.isEmpty ? found.language : $0.language
         }
-        func rank(_ code: String) -> Int { [t.code, found.language].firstIndex(of: code) ?? 2 }
-        let codes = groups.keys.sorted { (rank($0), $0) < (rank($1), $1) }
-        let jumps = codes.map { code -> HTML in
-            ##"<a href="#in-\##(code)">\##(Self.name(of: code))</a>"##
+        return groups.keys.sorted { (rank($0), $0) < (rank($1), $1) }.map { code -> HTML in
+            var heading: HTML?
+            if groups.count > 1 {
+                heading = "<h2>\(Self.name(of: code))</h2>"
+            } else if !found.categories.isEmpty {
+                heading = "<h2>\(t("More articles"))</h2>"
+            }
+            let items = Self.items(groups[code] ?? [], t)
+            return
+                #"<section class="list">\#(heading)<ul class="articles">\#(items)</ul></section>"#
         }
-        let sections = codes.map { code -> HTML in
-            let heading: HTML = codes.count > 1 ? Self.name(of: code) : "\(t("All articles"))"
-            return """
-                <section id="in-\(code)"><h2>\(heading)</h2>\
-                <ul class="articles">\(Self.items(groups[code] ?? [], t))</ul></section>
-                """
-        }
-        let languages: HTML? =
-            codes.count > 1 ? #"<nav aria-label="\#(t("Language"))">\#(jumps)</nav>"# : nil
-        return response(t("How can we help?"), search: "", "\(languages)\(sections)")
+    }
+
+    private func rank(_ language: String) -> Int {
+        let code = String((language.isEmpty ? found.language : language).prefix { $0 != "-" })
+        return [t.code, found.language].firstIndex(of: code) ?? 2
     }
 
     func results(for query: String) -> Response {
         let content: HTML =
             found.articles.isEmpty
             ? "<p>\(t("No article matches your search. Try other words."))</p>"
-            : #"<ul class="articles">\#(Self.items(found.articles, t))</ul>"#
+            : #"<section class="list"><ul class="articles">\#(Self.items(found.articles, t))</ul></section>"#
+        let title = t("Search results")
         return response(
-            t("Search results"),
+            title,
             search: query,
             head: #"<meta name="robots" content="noindex">"#,
-            "\(content)\(back)"
+            "\(breadcrumb([]))<h1>\(title)</h1>\(content)"
         )
-    }
-
-    /// An internal article's page is that of an unknown one.
-    func article() -> Response {
-        guard let article = found.articles.first else {
-            let text = t("There is no article at this address. It may have been removed.")
-            return response(
-                t("Article not found"),
-                search: "",
-                "<p>\(text)</p>\(back)",
-                status: .notFound
-            )
-        }
-        let (text, language) = (Markdown(article.text), Self.attributes(of: article))
-        return response(
-            article.title(t),
-            titleAttributes: language,
-            head: #"<meta name="description" content="\#(text.excerpt())">"#,
-            "<article\(language)>\(HTML(stringLiteral: text.html()))</article>\(back)"
-        )
-    }
-
-    func failure(_ text: String, status: HTTPResponse.Status) -> Response {
-        response(t("Help center"), #"<p class="refusal" role="alert">\#(text)</p>"#, status: status)
     }
 
     /// The items of a `ul.articles`. With `opensNewTab`, a form that is filled in stays.
@@ -105,6 +131,58 @@ struct HelpPage {
         }
     }
 
+    // MARK: An article
+
+    func article() -> Response {
+        guard let article = found.articles.first else { return notFound() }
+        let (title, language) = (article.title(t), Self.attributes(of: article))
+        var (folded, contents): (HTML, HTML) = (.nothing, .nothing)
+        if article.headings.count >= Self.headingsMin {
+            let links = article.headings.map { heading -> HTML in
+                ##"<li><a href="#\##(heading.anchor)">\##(heading.text)</a></li>"##
+            }
+            let (label, list): (String, HTML) = (t("On this page"), "<ul\(language)>\(links)</ul>")
+            // A style sheet can't open a `details`, so a phone and a wide screen each have their own.
+            folded = "<details><summary>\(label)</summary>\(list)</details>"
+            contents =
+                #"<nav class="contents" aria-label="\#(label)"><h2>\#(label)</h2>\#(list)</nav>"#
+        }
+        return response(
+            title,
+            head: head(HelpLink.path(of: article.slug), description: article.excerpt),
+            """
+            \(breadcrumb(found.breadcrumb[...]))<div class="reading"><div><h1\(language)>\(title)</h1>\(folded)\
+            <article\(language)>\(HTML(stringLiteral: article.html))</article></div>\
+            <div class="beside">\(contents)\(related(to: article))</div></div>
+            """
+        )
+    }
+
+    private func related(to article: PublicArticle) -> HTML {
+        let others = (found.breadcrumb.last?.articles ?? []).filter { $0.slug != article.slug }
+        guard !others.isEmpty else { return .nothing }
+        let label = t("Related articles")
+        return
+            #"<nav aria-label="\#(label)"><h2>\#(label)</h2><ul>\#(Self.items(others, t))</ul></nav>"#
+    }
+
+    // MARK: Errors
+
+    /// An internal article's page is that of an unknown one.
+    func notFound() -> Response {
+        failure(
+            t("Article not found"),
+            t("There is no article at this address. It may have been removed."),
+            status: .notFound
+        )
+    }
+
+    func failure(_ title: String, _ text: String, status: HTTPResponse.Status) -> Response {
+        response(title, "\(breadcrumb([]))<h1>\(title)</h1><p>\(text)</p>", status: status)
+    }
+
+    // MARK: Parts
+
     private static func attributes(of article: PublicArticle) -> HTML {
         article.language.isEmpty ? #" dir="auto""# : #" dir="auto" lang="\#(article.language)""#
     }
@@ -114,46 +192,55 @@ struct HelpPage {
         return #"<span lang="\#(code)" translate="no">\#(name)</span>"#
     }
 
-    private var back: HTML { #"<p><a href="\#(HelpLink.home)">\#(t("All articles"))</a></p>"# }
+    private func head(_ path: String, description: String) -> HTML {
+        #"<link rel="canonical" href="\#(site)\#(path)"><meta name="description" content="\#(description)">"#
+    }
+
+    private func breadcrumb(_ categories: ArraySlice<PublicCategory>) -> HTML {
+        let links = categories.map { category -> HTML in
+            #"<a href="\#(HelpLink.path(ofCategory: category.slug))" dir="auto">\#(category.name)</a>"#
+        }
+        return """
+            <nav class="breadcrumb" aria-label="\(t("Breadcrumb"))"><a href="\(HelpLink.home)">\(t("All articles"))</a>\(links)</nav>
+            """
+    }
 
     private var contact: HTML? {
         let ways: HTML
         if !found.widget.isEmpty {
             ways = """
-                <a href="/form/\(found.widget)">\(t("Contact us"))</a>\
-                <a href="/chat/\(found.widget)">\(t("Chat with us"))</a>
+                <a class="button" href="/form/\(found.widget)">\(t("Contact us"))</a>\
+                <a class="button" href="/chat/\(found.widget)">\(t("Chat with us"))</a>
                 """
         } else if !found.email.isEmpty {
-            ways = #"<a href="mailto:\#(found.email)">\#(t("Contact us"))</a>"#
+            ways = #"<a class="button" href="mailto:\#(found.email)">\#(t("Contact us"))</a>"#
         } else {
             return nil
         }
-        return #"<section class="contact"><h2>\#(t("Still need help?"))</h2>\#(ways)</section>"#
+        return "<footer><div><h2>\(t("Still need help?"))</h2>\(ways)</div></footer>" as HTML
     }
 
-    /// The page has a search field unless `search`, the field's text, is nil.
+    /// `search` is the text of the search field.
     private func response(
         _ title: String,
-        titleAttributes: HTML = .nothing,
-        search: String? = nil,
+        isHome: Bool = false,
+        search: String = "",
         head: HTML = .nothing,
         _ content: HTML,
         status: HTTPResponse.Status = .ok
     ) -> Response {
-        let field = search.map { query -> HTML in
-            """
-            <form role="search" action="\(HelpLink.home)"><input type="search" name="q" value="\(query)" \
-            maxlength="\(Self.queryLengthMax)" dir="auto" aria-label="\(t("Search for articles"))" \
-            placeholder="\(t("Search for articles"))"><button>\(t("Search"))</button></form>
-            """
-        }
+        let greeting: HTML? = isHome ? "<h1>\(t("How can we help?"))</h1>" : nil
+        let look: HTML? = isHome ? #" class="home""# : nil
         return card.response(
             title: title,
             head: "\(Self.assets.styleLink)\(head)",
-            """
-            <header><p>\(card.mark) <a href="\(HelpLink.home)">\(t("Help center"))</a></p>\
-            <h1\(titleAttributes)>\(title)</h1></header>\(field)\(content)\(contact)
-            """,
+            body: """
+                <header\(look)><div><p>\(card.mark) <a href="\(HelpLink.home)">\(t("Help center"))</a></p>\(greeting)\
+                <form role="search" action="\(HelpLink.home)"><input type="search" name="q" value="\(search)" \
+                maxlength="\(Self.queryLengthMax)" dir="auto" aria-label="\(t("Search for articles"))" \
+                placeholder="\(t("Search for articles"))"><button>\(t("Search"))</button></form></div></header>\
+                <main>\(content)</main>\(contact)
+                """,
             status: status,
             policy: "form-action 'self'; frame-ancestors 'self'"
         )

@@ -2170,7 +2170,7 @@ extension CaseClient {
             query: String = "",
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> [Article] {
-            try await PagedList<Article>(client, ArticlesMethods.list, .with { $0.query = query; $0.pageSize = 500 }, options, items: { $0.articles }).collect()
+            try await PagedList<Article>(client, ArticlesMethods.list, .with { $0.query = query; $0.pageSize = 500; $0.pageSize = 500 }, options, items: { $0.articles }).collect()
         }
 
         /// Lists the versions of an article that can be read, without their texts and example questions.

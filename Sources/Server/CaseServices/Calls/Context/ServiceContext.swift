@@ -37,6 +37,7 @@ package final class ServiceContext: Sendable {
     let compiledTriggers = CompiledTriggers()
     let articleIndex = ArticleIndex()
     let articleVectors = ArticleVectors()
+    let helpCache = HelpCache()
     let nodeProblems = NodeProblems()
     let suspectShards = SuspectShards()
     /// Encrypts what grants no right: positions, and the keys of drafts. Its key never changes.

@@ -103,7 +103,7 @@ final class ArticleIndex: Sendable {
         // Free the old blocks first, so that replacing all articles does not double the memory.
         built.withLock { $0 = nil }
         let state = context.system.machine.state
-        // Cutting 8 MB takes a third of a second, which no event loop or reader thread can spare.
+        // Cutting 32 MB takes more than a second, which no event loop or reader thread can spare.
         let new = try await NIOThreadPool.singleton.runIfActive { self.build(state) }
         built.withLock { $0 = new }
         return new[readers]

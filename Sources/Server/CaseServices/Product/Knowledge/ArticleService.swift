@@ -3,7 +3,9 @@ import CaseDirectory
 import CaseModel
 import CaseRuntime
 import CaseStore
+import CommonMark
 import Glibc
+import NIOPosix
 import Primitives
 import RPC
 import RPCServer
@@ -40,6 +42,13 @@ struct ArticleService: Sendable {
                 answer: DirectoryReceipt.init
             )
         }
+    }
+
+    /// Refuses a text that the help center could not show whole. Call it only for staff: the parser
+    /// is slow on some hostile input.
+    static func checkLimits(of text: String) async throws {
+        let reason = try await NIOThreadPool.singleton.runIfActive { Markdown(text).exceededLimit }
+        if let reason { throw WireError.invalid("article.text", reason) }
     }
 
     /// Serves a linearizable read for staff, on a reader thread.
@@ -116,12 +125,12 @@ struct ArticleService: Sendable {
         let state = machine.state
         let words = TextFold.fold(Array(request.query.utf8.prefix(filterBytesMax)))
             .split { $0 <= 0x20 }.prefix(filterWordsMax).map(Array.init)
-        let found = state.articles.filter { words.isEmpty || $0.contains(folded: words) }
         return page.cut(
-            found,
+            state.articles,
             of: state,
             into: \.articles,
             name: { $0.name },
+            includes: { words.isEmpty || $0.contains(folded: words) },
             render: { Article(summaryOf: $0, state) }
         )
     }
@@ -137,13 +146,16 @@ extension ArticleRecord {
             isPublic: article.public,
             aiApproved: article.aiApproved,
             questions: article.questions,
-            version: article.version
+            version: article.version,
+            category: article.category,
+            position: article.position,
+            externalID: article.externalID
         )
     }
 
     /// An article has no zero byte, so libc's search fits. It is linear for any word.
     fileprivate func contains(folded words: [[UInt8]]) -> Bool {
-        let all = ([name, title, text] + questions).joined(separator: "\n")
+        let all = ([name, title, category, text] + questions).joined(separator: "\n")
         let folded = TextFold.fold(Array(all.utf8)) + [0]
         return words.allSatisfy { strstr(folded, $0 + [0]) != nil }
     }
@@ -161,6 +173,7 @@ extension Article {
         self.init()
         (slug, title, language) = (record.name, record.title, record.language)
         (self.public, aiApproved, version) = (record.isPublic, record.aiApproved, record.version)
+        (category, position, externalID) = (record.category, record.position, record.externalID)
         updatedBy = record.updatedBy?.rawValue ?? ""
         let authorName = record.updatedBy.flatMap { state.user($0) }?.title ?? ""
         updatedByName = authorName.isEmpty ? updatedBy : authorName

@@ -1,6 +1,5 @@
 import CaseAPI
 import CaseDirectory
-import CommonMark
 import HTTP2Transport
 import Primitives
 import RPC
@@ -12,8 +11,8 @@ struct HelpCenterService: Sendable {
     static let name = "casecluster.v1.HelpCenter"
     private static let requestBytesMax = 16 << 10
     private static let resultsMax = 20
-    /// An excerpt is made from this much of a text, so that a search parses little.
-    private static let excerptSourceBytes = 1_024
+    /// The most subcategories and articles on a category's page.
+    private static let entriesMax = 100
     /// A call counts as this many ordinary ones, because a search or a list costs more.
     private static let callCost: Int64 = 2
 
@@ -24,6 +23,8 @@ struct HelpCenterService: Sendable {
         defer { (router.gate, router.messageBytesMax) = (gate, bytesMax) }
         (router.gate, router.messageBytesMax) = ({ admit($0) }, Self.requestBytesMax)
         context.serveAnybody(&router, HelpCenterMethods.list) { request, _ in try list(request) }
+        context.serveAnybody(&router, HelpCenterMethods.browse) { request, _ in try browse(request)
+        }
         context.serveAnybody(&router, HelpCenterMethods.search) { request, _ in
             try await search(request)
         }
@@ -48,10 +49,36 @@ struct HelpCenterService: Sendable {
             default: 500
         )
         let state = try currentState()
-        let sorted = state.articles.filter(\.isPublic)
-            .map { (key: $0.title.lowercased(), article: $0) }.sorted { $0.key < $1.key }
-        let (page, next) = try paging.slice(sorted)
-        return PublicArticles(page.map { PublicArticle($0.article) }, state, nextToken: next)
+        let catalog = context.helpCache.catalog(of: state)
+        let id = request.externalID
+        let all = id.isEmpty ? catalog.articles : catalog.articles(importedAs: id)
+        let (page, next) = try paging.slice(all)
+        return PublicArticles(page.map { PublicArticle($0) }, state, nextToken: next)
+    }
+
+    private func browse(_ request: BrowsePublicArticlesRequest) throws -> PublicArticles {
+        let paging = try Paging(
+            "help category",
+            size: request.pageSize,
+            token: request.pageToken,
+            max: Self.entriesMax
+        )
+        let state = try currentState()
+        let catalog = context.helpCache.catalog(of: state)
+        guard let category = catalog.category(request.category) else {
+            return PublicArticles([], state)
+        }
+        let (start, subcategories) = (try paging.offset(), category.subcategories)
+        let shown = subcategories.dropFirst(start).prefix(paging.size)
+        let own = category.articles.dropFirst(max(start - subcategories.count, 0))
+            .prefix(paging.size - shown.count)
+        var page = PublicArticles(own.map { PublicArticle(catalog.articles[$0]) }, state)
+        page.categories = shown.map { catalog.preview(of: $0) }
+        page.breadcrumb = catalog.breadcrumb(to: category)
+        if start + paging.size < subcategories.count + category.articles.count {
+            page.nextPageToken = paging.token(afterNumbers: UInt64(start + paging.size))
+        }
+        return page
     }
 
     private func search(_ request: SearchPublicArticlesRequest) async throws -> PublicArticles {
@@ -74,11 +101,11 @@ struct HelpCenterService: Sendable {
         let (page, next) = try paging.slice(
             matches.articles.compactMap { state.publicArticle($0.slug) }
         )
-        let found = page.map { record in
+        var found: [PublicArticle] = []
+        for record in page {
             var article = PublicArticle(record)
-            let start = record.text.utf8.prefix(Self.excerptSourceBytes)
-            article.excerpt = Markdown(String(decoding: start, as: UTF8.self)).excerpt()
-            return article
+            article.excerpt = try await context.helpCache.whole(record).excerpt
+            found.append(article)
         }
         return PublicArticles(found, state, nextToken: next)
     }
@@ -90,9 +117,10 @@ struct HelpCenterService: Sendable {
         }
         let state = try currentState()
         guard let record = state.publicArticle(id) else { return PublicArticles([], state) }
-        var article = PublicArticle(record)
-        article.text = record.text
-        return PublicArticles([article], state)
+        let catalog = context.helpCache.catalog(of: state)
+        var page = PublicArticles([try await context.helpCache.whole(record)], state)
+        page.breadcrumb = catalog.breadcrumb(toArticle: id)
+        return page
     }
 
     /// A node that is cut off does not learn that an article has become internal, so it serves none.
@@ -117,14 +145,6 @@ extension SystemState {
     }
 }
 
-extension PublicArticle {
-    fileprivate init(_ record: ArticleRecord) {
-        self.init()
-        (slug, title, language) = (record.name, record.title, record.language)
-        isSample = record.isSample
-    }
-}
-
 extension PublicArticles {
     fileprivate init(_ articles: [PublicArticle], _ state: SystemState, nextToken: String = "") {
         self.init()
@@ -134,6 +154,7 @@ extension PublicArticles {
         self.articles = articles
         (company, language) = (state.companyName, state.settings.language)
         (widget, brand) = (chosen?.name ?? "", state.brand)
+        publicURL = state.settings.publicURL
         email = state.mailSender(for: queue, writtenTo: [])?.address ?? ""
     }
 }
