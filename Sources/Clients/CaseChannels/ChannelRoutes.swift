@@ -33,11 +33,16 @@ package struct ChannelRoutes: Sendable {
         self.logger = logger
     }
 
-    package func add(to router: Router<BasicRequestContext>) {
+    /// `staffToken` returns the token of a request, if any, with which staff read internal images.
+    package func add(
+        to router: Router<BasicRequestContext>,
+        staffToken: @escaping @Sendable (Request) -> String
+    ) {
         let open = router.group().add(middleware: ChannelPolicy(logger: logger))
         addChat(open)
         addForm(open)
         addHelp(open)
+        addHelpImages(open, staffToken: staffToken)
         addBrand(open)
         addCalls(open)
     }
@@ -53,8 +58,8 @@ package struct ChannelRoutes: Sendable {
     }
 }
 
-/// Adds the security headers that a route has not set itself. These routes read no cookie, so they
-/// need no check against cross-site posts.
+/// Adds the security headers that a route has not set itself. No cookie lets these routes change
+/// anything, so they need no check against cross-site posts.
 private struct ChannelPolicy<Context: RequestContext>: RouterMiddleware {
     let logger: Logger
 

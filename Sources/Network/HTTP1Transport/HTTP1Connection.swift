@@ -255,28 +255,71 @@ package struct HTTP1Connection: Sendable {
             return .init(byteBuffer: try await make())
         }
         try charge(bytes)
+        let (budget, ticket) = beginResponse()
+        try Self.reserve(bytes, ticket, in: budget)
+        let body = try await make()
+        try Self.reserve(bytes + body.readableBytes, ticket, in: budget)
+        return ResponseBody(contentLength: body.readableBytes) { writer in
+            defer { budget.end(ticket) }
+            try await Self.write(body.readableBytesView, to: &writer, ticket, in: budget)
+            try await writer.finish(nil)
+        }
+    }
+
+    /// Makes a response's body of `length` bytes from parts, none larger than the first. `part`
+    /// returns the one with a number from 1 on. The parts in memory count against the sender's share,
+    /// and must be read at the least speed. The caller limits the rate.
+    /// - Throws: the HTTP error 503.
+    package func responseBody(
+        length: Int,
+        first: [UInt8],
+        part: @escaping @Sendable (UInt32) async throws -> [UInt8]
+    ) throws -> ResponseBody {
+        let (budget, ticket) = beginResponse()
+        try Self.reserve(min(length, 2 * first.count), ticket, in: budget)
+        return ResponseBody(contentLength: length) { writer in
+            defer { budget.end(ticket) }
+            var (written, number): (Int, UInt32) = (0, 0)
+            while written < length {
+                let bytes = number == 0 ? first : try await part(number)
+                guard !bytes.isEmpty else { throw HTTPError(.internalServerError) }
+                try await Self.write(bytes[...], to: &writer, ticket, in: budget)
+                (written, number) = (written + bytes.count, number + 1)
+            }
+            try await writer.finish(nil)
+        }
+    }
+
+    private func beginResponse() -> (ArrivalBudget, ArrivalBudget.Ticket) {
         let budget = memory.of(sender.caller)
         let ticket = budget.begin(for: sender.name, now: .now()) { hangUp() }
         // This also frees the ticket of a body that is never written.
         budget.watch(ticket, on: eventLoop)
-        func reserve(_ bytes: Int) throws {
-            if budget.grow(ticket, to: bytes, of: bytes, now: .now()) { return }
-            budget.end(ticket)
-            throw HTTPError(.serviceUnavailable)
-        }
-        try reserve(bytes)
-        let body = try await make()
-        try reserve(bytes + body.readableBytes)
-        return ResponseBody(contentLength: body.readableBytes) { writer in
-            defer { budget.end(ticket) }
-            var rest = body.readableBytesView
-            while !rest.isEmpty {
-                // A slice would keep the whole body in memory after its ticket has ended.
-                try await writer.write(ByteBuffer(bytes: rest.prefix(ArrivalBudget.stepBytes)))
-                rest = rest.dropFirst(ArrivalBudget.stepBytes)
-                budget.touch(ticket, now: .now())
-            }
-            try await writer.finish(nil)
+        return (budget, ticket)
+    }
+
+    private static func reserve(
+        _ bytes: Int,
+        _ ticket: ArrivalBudget.Ticket,
+        in budget: ArrivalBudget
+    ) throws {
+        if budget.grow(ticket, to: bytes, of: bytes, now: .now()) { return }
+        budget.end(ticket)
+        throw HTTPError(.serviceUnavailable)
+    }
+
+    private static func write<Bytes: Collection<UInt8>>(
+        _ bytes: Bytes,
+        to writer: inout any ResponseBodyWriter,
+        _ ticket: ArrivalBudget.Ticket,
+        in budget: ArrivalBudget
+    ) async throws {
+        var rest = bytes[...]
+        while !rest.isEmpty {
+            // A slice would keep the whole body in memory after its ticket has ended.
+            try await writer.write(ByteBuffer(bytes: rest.prefix(ArrivalBudget.stepBytes)))
+            rest = rest.dropFirst(ArrivalBudget.stepBytes)
+            budget.touch(ticket, now: .now())
         }
     }
 

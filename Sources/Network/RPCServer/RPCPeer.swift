@@ -14,16 +14,18 @@ package struct RPCPeer: Sendable {
     package let isLoopback: Bool
     /// Whether the connection uses TLS.
     package let isEncrypted: Bool
+    /// Whether another server of this process has received the request.
+    package let isInProcess: Bool
 
     /// The sender of a request that another server of this process has received.
     package init(host: HostAddress?, isEncrypted: Bool) {
         (identity, self.host, self.isEncrypted) = (nil, host, isEncrypted)
-        (address, isLoopback) = (host?.description ?? "unknown", false)
+        (address, isLoopback, isInProcess) = (host?.description ?? "unknown", false, true)
     }
 
     init(identity: PeerIdentity?, address: SocketAddress?, isEncrypted: Bool) {
         self.identity = identity
-        self.isEncrypted = isEncrypted
+        (self.isEncrypted, isInProcess) = (isEncrypted, false)
         let ip = address?.ipAddress ?? ""
         self.address = address.map { "\($0.ipAddress ?? "?"):\($0.port ?? 0)" } ?? "unknown"
         host = HostAddress(ip)

@@ -80,6 +80,9 @@ package final class Features: Sendable {
 
         HelpCenterService(context: context).register(in: &router)
 
+        ArticleImageService(context: context).register(in: &router)
+        jobs.append { [log] in await ArticleImageSweep.run(context, log: log) }
+
         let chats = ChatHints(context: context)
         chats.register(in: &router, cases)
 

@@ -76,7 +76,8 @@ struct NaiveShard {
         now = max(now, at)
         expire()
         switch command {
-        case .putChunk, .repairFile, .erasePage, .onProfile, .eraseProfile, .skipNumbers:
+        case .putChunk, .repairFile, .erasePage, .onProfile, .eraseProfile, .skipNumbers,
+            .addImage, .keepImages, .releaseImages:
             preconditionFailure("neither the random log nor a simulation sends this")
         case .raiseVersion: return swept(0, false)
         case .onCase(let command, let scope): return once(command, scope)

@@ -22,6 +22,7 @@ package enum RequestLimits {
     package static let textBytesMax = 262144
     package static let logoBytesMax = 262144
     package static let recordBytesMax = 1048576
+    package static let imageBytesMax = 5242880
     package static let fileBytesMax = 26214400
     package static let mailBytesMax = 37748736
     package static let shortListMax = 32
@@ -45,6 +46,12 @@ package enum RequestLimits {
     package static let holidaysMax = 200
     package static let linksMax = 256
     package static let questionsMax = 1000
+}
+
+extension AddImageRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.content.count, "content", max: 5242880)
+    }
 }
 
 extension AddQuestionRequest {
@@ -415,6 +422,12 @@ extension GetCustomerRequest {
         try LimitCheck.size(self.customer.utf8.count, "customer", max: 320)
         try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
         try LimitCheck.size(self.externalID.utf8.count, "external_id", max: 320)
+    }
+}
+
+extension GetImageRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.path.utf8.count, "path", max: 320)
     }
 }
 

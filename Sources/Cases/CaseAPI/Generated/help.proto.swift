@@ -328,4 +328,5 @@ package enum HelpCenterMethods {
     package static let search = ProtocolMethod<SearchPublicArticlesRequest, PublicArticles>(path: "/casecluster.v1.HelpCenter/Search")
     package static let read = ProtocolMethod<ReadPublicArticleRequest, PublicArticles>(path: "/casecluster.v1.HelpCenter/Read")
     package static let getLogo = ProtocolMethod<GetLogoRequest, Logo>(path: "/casecluster.v1.HelpCenter/GetLogo")
+    package static let getImage = ProtocolMethod<GetImageRequest, ImageChunk>(path: "/casecluster.v1.HelpCenter/GetImage")
 }

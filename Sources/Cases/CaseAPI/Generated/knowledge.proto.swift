@@ -366,6 +366,91 @@ public struct ArticleReceipt: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "version"] }
 }
 
+/// An image to store.
+public struct AddImageRequest: Hashable, Sendable, CallMessage {
+    /// A PNG, JPEG, GIF or WebP file of at most 5 MiB. Its first bytes decide.
+    public var content: [UInt8] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.content)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.content = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "content"] }
+}
+
+/// A stored image.
+public struct AddImageResponse: Hashable, Sendable, CallMessage {
+    /// `/help/images/` and the file's SHA-256 in hexadecimal. An article's text shows the image with
+    /// `![words](PATH)`.
+    public var path: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.path)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.path = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "path"] }
+}
+
+/// A request for one chunk of an article's image.
+public struct GetImageRequest: Hashable, Sendable, CallMessage {
+    /// The image's path, as an article's text has it: `/help/images/DIGEST`.
+    public var path: String = ""
+    /// The chunk's number, starting at 0. Every chunk except the last is 1 MiB.
+    public var chunk: UInt32 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.chunk)
+        writer.plain(1, self.path)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.path = try reader.plain(1)
+        self.chunk = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "path", 2: "chunk"] }
+}
+
+/// A chunk of an article's image.
+public struct ImageChunk: Hashable, Sendable, CallMessage {
+    /// The chunk's bytes.
+    public var content: [UInt8] = []
+    /// True if another chunk follows.
+    public var more: Bool = false
+    /// The size of the whole image in bytes.
+    public var size: UInt32 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.size)
+        writer.plain(2, self.more)
+        writer.plain(1, self.content)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.content = try reader.plain(1)
+        self.more = try reader.plain(2)
+        self.size = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "content", 2: "more", 3: "size"] }
+}
+
 /// The methods of `casecluster.v1.Articles`.
 package enum ArticlesMethods {
     package static let get = ProtocolMethod<GetArticleRequest, Article>(path: "/casecluster.v1.Articles/Get")
@@ -374,4 +459,6 @@ package enum ArticlesMethods {
     package static let put = ProtocolMethod<PutArticleRequest, ArticleReceipt>(path: "/casecluster.v1.Articles/Put")
     package static let addQuestion = ProtocolMethod<AddQuestionRequest, ArticleReceipt>(path: "/casecluster.v1.Articles/AddQuestion")
     package static let remove = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Articles/Remove")
+    package static let addImage = ProtocolMethod<AddImageRequest, AddImageResponse>(path: "/casecluster.v1.Articles/AddImage")
+    package static let getImage = ProtocolMethod<GetImageRequest, ImageChunk>(path: "/casecluster.v1.Articles/GetImage")
 }

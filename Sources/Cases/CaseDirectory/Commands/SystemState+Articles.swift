@@ -33,6 +33,11 @@ extension SystemState {
         setRow(of: article, isPresent: isPresent)
     }
 
+    /// True if the current text of a public article names the image.
+    package func isPublic(image: SHA256Digest) -> Bool {
+        articleTable.count { $0.isPublic && $0.images.contains(image) } > 0
+    }
+
     /// Stores the article as its next version, unless nothing differs.
     mutating func put(
         _ article: ArticleRecord,

@@ -864,6 +864,7 @@ package struct ArticleRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
         internal var category: String
         internal var position: UInt32
         internal var externalID: String
+        internal var images: [SHA256Digest]
 
         internal init(
             name: String = "",
@@ -879,7 +880,8 @@ package struct ArticleRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
             textVersions: [UInt64] = [],
             category: String = "",
             position: UInt32 = 0,
-            externalID: String = ""
+            externalID: String = "",
+            images: [SHA256Digest] = []
         ) {
             self.name = name
             self.title = title
@@ -895,9 +897,11 @@ package struct ArticleRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
             self.category = category
             self.position = position
             self.externalID = externalID
+            self.images = images
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.repeated(110, self.images)
             writer.plain(102, self.externalID)
             writer.plain(101, self.position)
             writer.plain(100, self.category)
@@ -929,6 +933,7 @@ package struct ArticleRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
             self.category = try reader.plain(100)
             self.position = try reader.plain(101)
             self.externalID = try reader.plain(102)
+            self.images = try reader.repeated(110)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -946,6 +951,7 @@ package struct ArticleRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
             guard left.category.hasSameBytes(as: right.category) else { return false }
             guard left.position == right.position else { return false }
             guard left.externalID.hasSameBytes(as: right.externalID) else { return false }
+            guard left.images == right.images else { return false }
             return true
         }
     }
@@ -1012,6 +1018,11 @@ package struct ArticleRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
         get { box.value.externalID }
         _modify { Box.makeUnique(&box); yield &box.value.externalID }
     }
+    /// The digests of the images that the text names. Ignored in a command.
+    package var images: [SHA256Digest] {
+        get { box.value.images }
+        _modify { Box.makeUnique(&box); yield &box.value.images }
+    }
 
     package init(
         name: String = "",
@@ -1027,9 +1038,10 @@ package struct ArticleRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
         textVersions: [UInt64] = [],
         category: String = "",
         position: UInt32 = 0,
-        externalID: String = ""
+        externalID: String = "",
+        images: [SHA256Digest] = []
     ) {
-        box = Box(Fields(name: name, title: title, text: text, language: language, isPublic: isPublic, aiApproved: aiApproved, questions: questions, version: version, updatedBy: updatedBy, updatedAt: updatedAt, textVersions: textVersions, category: category, position: position, externalID: externalID))
+        box = Box(Fields(name: name, title: title, text: text, language: language, isPublic: isPublic, aiApproved: aiApproved, questions: questions, version: version, updatedBy: updatedBy, updatedAt: updatedAt, textVersions: textVersions, category: category, position: position, externalID: externalID, images: images))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }

@@ -19,7 +19,7 @@ extension ArticleRecord: DirectoryItem {
     /// The log gets only the number of example questions, which shows who added one.
     package var withoutSecrets: Self {
         var article = self
-        (article.text, article.textVersions) = ("", [])
+        (article.text, article.textVersions, article.images) = ("", [], [])
         article.questions = questions.map { _ in "" }
         return article
     }
@@ -32,6 +32,7 @@ extension ArticleRecord: DirectoryItem {
         guard !title.isEmpty else { throw .invalid(field: "article.title", reason: "is empty") }
         try IDText.checkTitle(title, field: "article.title")
         text = Self.plainLines(text)
+        images = ArticleImage.digests(in: text)
         try validateLanguage()
         try validatePlacement()
         try validateQuestions()
@@ -147,5 +148,5 @@ extension ArticleRecord {
 
 extension UserRecord {
     /// True if the user may decide which words customers get from the knowledge base.
-    var mayPublish: Bool { isAdmin || role == .supervisor }
+    package var mayPublish: Bool { isAdmin || role == .supervisor }
 }

@@ -351,6 +351,19 @@ message MemberLag
 message LoadResponse
 message UpgradeRequest
 message UpgradeResponse
+message Article
+message GetArticleRequest
+message ListArticlesRequest
+message ListArticlesResponse
+message ArticleVersionsRequest
+message ArticleVersionsResponse
+message PutArticleRequest
+message AddQuestionRequest
+message ArticleReceipt
+message AddImageRequest
+message AddImageResponse
+message GetImageRequest
+message ImageChunk
 message ListPublicArticlesRequest
 message BrowsePublicArticlesRequest
 message SearchPublicArticlesRequest
@@ -367,15 +380,6 @@ message ListRejectedResponse
 message SamplesRequest
 message ListSamplesRequest
 message SamplesResponse
-message Article
-message GetArticleRequest
-message ListArticlesRequest
-message ListArticlesResponse
-message ArticleVersionsRequest
-message ArticleVersionsResponse
-message PutArticleRequest
-message AddQuestionRequest
-message ArticleReceipt
 message DescribeWidgetRequest
 message WidgetInfo
 message WidgetButtonsRequest
@@ -1848,6 +1852,50 @@ field LoadResponse 17 processor_ms uint64
 field LoadResponse 18 groups GroupLoad list
 field UpgradeRequest 1 idempotency_key string nullable
 field UpgradeRequest 2 version uint32 required
+field Article 1 slug string required
+field Article 2 title string required
+field Article 3 text string nullable
+field Article 4 language string nullable
+field Article 5 public bool
+field Article 6 ai_approved bool
+field Article 7 questions string list
+field Article 8 version uint64
+field Article 9 updated_by string nullable read-only
+field Article 10 updated_by_name string nullable read-only
+field Article 11 updated_at time read-only
+field Article 12 question_count uint32 read-only
+field Article 13 text_bytes uint32 read-only
+field Article 100 category string nullable
+field Article 101 position uint32
+field Article 102 external_id string nullable
+field GetArticleRequest 1 slug string required
+field GetArticleRequest 2 version uint64
+field ListArticlesRequest 1 query string nullable
+field ListArticlesRequest 2 page_size uint32
+field ListArticlesRequest 3 page_token string nullable
+field ListArticlesResponse 1 articles Article list
+field ListArticlesResponse 2 next_page_token string nullable
+field ListArticlesResponse 3 directory_version uint64
+field ArticleVersionsRequest 1 slug string required
+field ArticleVersionsRequest 2 page_size uint32
+field ArticleVersionsRequest 3 page_token string nullable
+field ArticleVersionsResponse 1 versions Article list
+field ArticleVersionsResponse 2 next_page_token string nullable
+field PutArticleRequest 1 idempotency_key string nullable
+field PutArticleRequest 2 article Article required
+field PutArticleRequest 3 create_only bool
+field PutArticleRequest 5 rename_from string nullable
+field AddQuestionRequest 1 idempotency_key string nullable
+field AddQuestionRequest 2 slug string required
+field AddQuestionRequest 3 question string required
+field ArticleReceipt 1 version uint64
+field AddImageRequest 1 content bytes required
+field AddImageResponse 1 path string required
+field GetImageRequest 1 path string required
+field GetImageRequest 2 chunk uint32
+field ImageChunk 1 content bytes
+field ImageChunk 2 more bool
+field ImageChunk 3 size uint32
 field ListPublicArticlesRequest 1 page_size uint32
 field ListPublicArticlesRequest 2 page_token string nullable
 field ListPublicArticlesRequest 3 external_id string nullable
@@ -1904,43 +1952,6 @@ field ListRejectedResponse 1 emails RejectedEmail list
 field ListRejectedResponse 2 next_page_token string nullable
 field SamplesRequest 1 idempotency_key string nullable
 field SamplesResponse 1 cases Case list
-field Article 1 slug string required
-field Article 2 title string required
-field Article 3 text string nullable
-field Article 4 language string nullable
-field Article 5 public bool
-field Article 6 ai_approved bool
-field Article 7 questions string list
-field Article 8 version uint64
-field Article 9 updated_by string nullable read-only
-field Article 10 updated_by_name string nullable read-only
-field Article 11 updated_at time read-only
-field Article 12 question_count uint32 read-only
-field Article 13 text_bytes uint32 read-only
-field Article 100 category string nullable
-field Article 101 position uint32
-field Article 102 external_id string nullable
-field GetArticleRequest 1 slug string required
-field GetArticleRequest 2 version uint64
-field ListArticlesRequest 1 query string nullable
-field ListArticlesRequest 2 page_size uint32
-field ListArticlesRequest 3 page_token string nullable
-field ListArticlesResponse 1 articles Article list
-field ListArticlesResponse 2 next_page_token string nullable
-field ListArticlesResponse 3 directory_version uint64
-field ArticleVersionsRequest 1 slug string required
-field ArticleVersionsRequest 2 page_size uint32
-field ArticleVersionsRequest 3 page_token string nullable
-field ArticleVersionsResponse 1 versions Article list
-field ArticleVersionsResponse 2 next_page_token string nullable
-field PutArticleRequest 1 idempotency_key string nullable
-field PutArticleRequest 2 article Article required
-field PutArticleRequest 3 create_only bool
-field PutArticleRequest 5 rename_from string nullable
-field AddQuestionRequest 1 idempotency_key string nullable
-field AddQuestionRequest 2 slug string required
-field AddQuestionRequest 3 question string required
-field ArticleReceipt 1 version uint64
 field DescribeWidgetRequest 1 widget string required
 field DescribeWidgetRequest 2 identity string nullable
 field WidgetInfo 1 name string required
@@ -2119,22 +2130,25 @@ method /casecluster.v1.Cluster/ReadmitNode ReadmitRequest DecommissionResponse p
 method /casecluster.v1.Cluster/Load LoadRequest LoadResponse public
 method /casecluster.v1.Cluster/ConfirmClock ConfirmClockRequest ConfirmClockResponse public
 method /casecluster.v1.Cluster/Upgrade UpgradeRequest UpgradeResponse public
-method /casecluster.v1.HelpCenter/List ListPublicArticlesRequest PublicArticles public
-method /casecluster.v1.HelpCenter/Browse BrowsePublicArticlesRequest PublicArticles public
-method /casecluster.v1.HelpCenter/Search SearchPublicArticlesRequest PublicArticles public
-method /casecluster.v1.HelpCenter/Read ReadPublicArticleRequest PublicArticles public
-method /casecluster.v1.HelpCenter/GetLogo GetLogoRequest Logo public
-method /casecluster.v1.Intake/Submit SubmitRequest SubmitResponse public
-method /casecluster.v1.Intake/ListRejected ListRejectedRequest ListRejectedResponse public
-method /casecluster.v1.Intake/AddSamples SamplesRequest SamplesResponse internal
-method /casecluster.v1.Intake/ListSamples ListSamplesRequest SamplesResponse internal
-method /casecluster.v1.Intake/RemoveSamples SamplesRequest SamplesResponse internal
 method /casecluster.v1.Articles/Get GetArticleRequest Article public
 method /casecluster.v1.Articles/List ListArticlesRequest ListArticlesResponse public
 method /casecluster.v1.Articles/Versions ArticleVersionsRequest ArticleVersionsResponse public
 method /casecluster.v1.Articles/Put PutArticleRequest ArticleReceipt public
 method /casecluster.v1.Articles/AddQuestion AddQuestionRequest ArticleReceipt public
 method /casecluster.v1.Articles/Remove NameRequest DirectoryReceipt public
+method /casecluster.v1.Articles/AddImage AddImageRequest AddImageResponse public
+method /casecluster.v1.Articles/GetImage GetImageRequest ImageChunk public
+method /casecluster.v1.HelpCenter/List ListPublicArticlesRequest PublicArticles public
+method /casecluster.v1.HelpCenter/Browse BrowsePublicArticlesRequest PublicArticles public
+method /casecluster.v1.HelpCenter/Search SearchPublicArticlesRequest PublicArticles public
+method /casecluster.v1.HelpCenter/Read ReadPublicArticleRequest PublicArticles public
+method /casecluster.v1.HelpCenter/GetLogo GetLogoRequest Logo public
+method /casecluster.v1.HelpCenter/GetImage GetImageRequest ImageChunk internal
+method /casecluster.v1.Intake/Submit SubmitRequest SubmitResponse public
+method /casecluster.v1.Intake/ListRejected ListRejectedRequest ListRejectedResponse public
+method /casecluster.v1.Intake/AddSamples SamplesRequest SamplesResponse internal
+method /casecluster.v1.Intake/ListSamples ListSamplesRequest SamplesResponse internal
+method /casecluster.v1.Intake/RemoveSamples SamplesRequest SamplesResponse internal
 method /casecluster.v1.Visitors/Describe DescribeWidgetRequest WidgetInfo public
 method /casecluster.v1.Visitors/Buttons WidgetButtonsRequest WidgetButtons internal
 method /casecluster.v1.Visitors/Start StartRequest VisitorReceipt public

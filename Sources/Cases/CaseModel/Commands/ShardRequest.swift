@@ -112,6 +112,11 @@ extension ShardRequest<QuotaDecision> {
         Self(.putChunk(file: file, number: number, bytes: bytes, upload: upload))
     }
 
+    /// Keeps a stored file as an image of the knowledge base. Denied if a chunk is missing.
+    package static func addImage(_ file: SHA256Digest, size: UInt64) -> Self {
+        Self(.addImage(file, size: size))
+    }
+
     /// Overwrites a part of a stored file on all replicas. Denied if the file is gone.
     package static func repairFile(_ part: FilePart, content: [UInt8]) -> Self {
         Self(.repairFile(part, content: content))
@@ -160,6 +165,16 @@ extension ShardRequest<BatchProgress> {
     /// Makes failed emails due at once: those of one case, or a batch of all.
     package static func retryDeliveries(of id: CaseID?, limit: UInt32) -> Self {
         Self(counting: .retryDeliveries(of: id, limit: limit)) { $0 }
+    }
+
+    /// Records that an article names these images. Counts those that the shard has.
+    package static func keepImages(_ files: [SHA256Digest]) -> Self {
+        Self(counting: .keepImages(files)) { $0 }
+    }
+
+    /// Records that no article names these images. Counts those that were removed for it.
+    package static func releaseImages(_ files: [SHA256Digest]) -> Self {
+        Self(counting: .releaseImages(files)) { $0 }
     }
 
     /// Stores the queues' settings, after moving their cases to new teams in batches.

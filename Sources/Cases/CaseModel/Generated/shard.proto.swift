@@ -160,6 +160,14 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
     /// Stores one chunk of a file. A file that no command attaches within a day is removed.
     /// Returns 0 if an upload exceeds the budget of its case.
     case putChunk(file: SHA256Digest, number: UInt64, bytes: [UInt8], upload: Upload? = nil)
+    /// Keeps a stored file as an image of the knowledge base. Returns 0 if a chunk is missing.
+    case addImage(SHA256Digest, size: UInt64)
+    /// Records that an article names these images, so that they are kept. Returns the number of them
+    /// that the shard has.
+    case keepImages([SHA256Digest])
+    /// Records that no article names these images, and removes those for which that was recorded a
+    /// day ago or more. Returns the number of removed images.
+    case releaseImages([SHA256Digest])
     /// Writes a good replica's content of a stored file over that of all replicas. Returns 0 if the
     /// file is gone.
     case repairFile(FilePart, content: [UInt8])
@@ -201,6 +209,9 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         case .rejectEmail: 17
         case .raiseVersion: 18
         case .putChunk: 19
+        case .addImage: 110
+        case .keepImages: 111
+        case .releaseImages: 112
         case .repairFile: 27
         case .erasePage: 21
         case .markSeen: 24
@@ -320,6 +331,19 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(19, since: end)
+        case .addImage(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(110, since: end)
+        case .keepImages(let value1):
+            let end = writer.count
+            writer.repeated(1, value1)
+            writer.nest(111, since: end)
+        case .releaseImages(let value1):
+            let end = writer.count
+            writer.repeated(1, value1)
+            writer.nest(112, since: end)
         case .repairFile(let value1, let value2):
             let end = writer.count
             writer.plain(2, value2)
@@ -445,6 +469,21 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             self = .putChunk(file: try reader.plain(1), number: try reader.plain(2), bytes: try reader.plain(3), upload: try reader.optional(4))
             try reader.leave(outer)
             try reader.advance()
+        case 110:
+            let outer = try reader.enter()
+            self = .addImage(try reader.plain(1), size: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 111:
+            let outer = try reader.enter()
+            self = .keepImages(try reader.repeated(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 112:
+            let outer = try reader.enter()
+            self = .releaseImages(try reader.repeated(1))
+            try reader.leave(outer)
+            try reader.advance()
         case 27:
             let outer = try reader.enter()
             self = .repairFile(try reader.plain(1), content: try reader.plain(2))
@@ -500,6 +539,9 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         case (.rejectEmail(let left1, let left2), .rejectEmail(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
         case (.raiseVersion(let left18), .raiseVersion(let right18)): return left18 == right18
         case (.putChunk(let left1, let left2, let left3, let left4), .putChunk(let right1, let right2, let right3, let right4)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4
+        case (.addImage(let left1, let left2), .addImage(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.keepImages(let left1), .keepImages(let right1)): return left1 == right1
+        case (.releaseImages(let left1), .releaseImages(let right1)): return left1 == right1
         case (.repairFile(let left1, let left2), .repairFile(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.erasePage(let left1, let left2, let left3), .erasePage(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
         case (.markSeen(let left1, let left2), .markSeen(let right1, let right2)): return left1 == right1 && left2 == right2

@@ -63,6 +63,30 @@ extension ShardReader {
         }
     }
 
+    /// Returns the size of an article's image in bytes, or nil if the file is no such image.
+    package func size(ofImage file: SHA256Digest) throws(StoreError) -> Int? {
+        let select = "SELECT sum(length(bytes)) \(Self.imageChunks) AND file = ?"
+        let size = try sql.first(select, file.bytes) { Int($0.bits(0)) }
+        return size == 0 ? nil : size
+    }
+
+    /// Returns the bytes of all images of articles. A smaller chunk counts as `chunkBytesMin`.
+    package func sizeOfImages(chunkBytesMin: Int) throws(StoreError) -> UInt64 {
+        let select = "SELECT sum(max(length(bytes), ?)) \(Self.imageChunks)"
+        return try sql.first(select, chunkBytesMin) { $0.bits(0) } ?? 0
+    }
+
+    /// Returns all images of articles. `isKept` is false for one that is on its way out.
+    package func images() throws(StoreError) -> [(file: SHA256Digest, isKept: Bool)] {
+        let select = "SELECT file, at = ? FROM file_uses WHERE case_id = ? ORDER BY file"
+        return try sql.all(select, Timestamp.distantFuture, AttachmentTable.imageHolder) {
+            (file: try Self.digest($0.bytes(0)), isKept: $0.bits(1) == 1)
+        }
+    }
+
+    private static let imageChunks =
+        "FROM file_uses JOIN chunks USING (file) WHERE case_id = \(AttachmentTable.imageHolder)"
+
     fileprivate func damagedParts() throws(StoreError) -> [FilePart] {
         var parts: [FilePart] = []
         let chunks = try sql.statement("SELECT file, number, digest, bytes FROM chunks")
@@ -93,9 +117,12 @@ extension ShardReader {
         switch part {
         case .original(let id, _): return "an original message of case \(id)"
         case .chunk(let file, _):
-            let select = "SELECT case_id FROM file_uses WHERE file = ? AND case_id <> 0 ORDER BY 1"
+            let select = "SELECT case_id FROM file_uses WHERE file = ? AND case_id > 0 ORDER BY 1"
             let cases = try sql.all(select, file.bytes) { try $0.caseID(0) }
-            guard let id = cases.first else { return "an upload that no case uses" }
+            guard let id = cases.first else {
+                return try size(ofImage: file) == nil
+                    ? "an upload that no case uses" : "the image \(ArticleImage.path(of: file))"
+            }
             let name = try self.name(ofFile: file.bytes, in: id) ?? "without a name"
             let others = cases.count > 1 ? " (and of \(cases.count - 1) more)" : ""
             return "the attachment \(name.prefix(StoreLimits.shownNameMax)) of case \(id)\(others)"

@@ -155,12 +155,14 @@ extension ShardStore {
             "file IN (SELECT file FROM chunks WHERE length(bytes) = 0 AND file <> x'\(SHA256Digest(hashing: []))')"
         let uses = try read { reader throws(StoreError) in
             try reader.sql.all(
-                "SELECT case_id, file FROM file_uses WHERE case_id <> 0 AND \(lost) ORDER BY 1, 2"
+                "SELECT case_id, file FROM file_uses WHERE case_id > 0 AND \(lost) ORDER BY 1, 2"
             ) {
                 (caseID: try $0.caseID(0), file: $0.bytes(1))
             }
         }
         try file.write { db throws(StoreError) in
+            let images = "file_uses WHERE case_id = \(AttachmentTable.imageHolder) AND \(lost)"
+            try translating { try db.execute(sql: "DELETE FROM \(images)") }
             try translating { try db.execute(sql: "DELETE FROM chunks WHERE \(lost)") }
         }
         return uses

@@ -7,10 +7,13 @@ import ReplicaStore
 /// chunks, keyed by its digest.
 ///
 /// Invariant: every stored file has a row in `file_uses`. That row has case ID 0 until a command
-/// attaches the file to a case.
+/// attaches the file to a case. An article's image has a row with `imageHolder`, and all its chunks.
 struct AttachmentTable {
     /// How long an uploaded file is kept if no command attaches it to a case.
     private static let uploadLifetime = TimeSpan.days(1)
+
+    /// Stands in `file_uses` for the knowledge base. No case has this ID.
+    static let imageHolder = -1
 
     let sql: SQLConnection
     private var uploads: UploadTable { UploadTable(sql: sql) }
@@ -74,6 +77,45 @@ struct AttachmentTable {
         try sql.run("INSERT OR IGNORE INTO file_uses VALUES (?, ?, ?)", id, file.sha256.bytes, time)
         try sql.run("DELETE FROM file_uses WHERE case_id = 0 AND file = ?", file.sha256.bytes)
         try uploads.attach(file.sha256, to: id)
+    }
+
+    /// Keeps a file as an image of the knowledge base, for at least `uploadLifetime`. Returns false
+    /// if its content is not stored.
+    func addImage(_ file: Attachment, at time: Timestamp) throws(StoreError) -> Bool {
+        guard try isComplete(file) else { return false }
+        let insert = """
+            INSERT INTO file_uses VALUES (?1, ?2, ?3)
+            ON CONFLICT (case_id, file) DO UPDATE SET at = max(at, ?3)
+            """
+        try sql.run(insert, Self.imageHolder, file.sha256.bytes, time)
+        try release("case_id = 0 AND file = ?1", file.sha256.bytes)
+        try uploads.removeUnattached(file.sha256.bytes)
+        return true
+    }
+
+    /// Keeps images until `releaseImages`. Returns the number of them that are stored.
+    func keepImages(_ images: [SHA256Digest]) throws(StoreError) -> UInt32 {
+        var count: UInt32 = 0
+        for image in images {
+            let update = "UPDATE file_uses SET at = ? WHERE case_id = ? AND file = ?"
+            try sql.run(update, Timestamp.distantFuture, Self.imageHolder, image.bytes)
+            count += UInt32(sql.db.changesCount)
+        }
+        return count
+    }
+
+    /// Starts the last `uploadLifetime` of kept images, and removes those whose time is over.
+    /// Returns the number of the latter. One call never does both to an image, so it is harmless if
+    /// an article that names the image was saved after the caller looked.
+    func releaseImages(_ images: [SHA256Digest], at time: Timestamp) throws(StoreError) -> UInt32 {
+        var count: UInt32 = 0
+        for image in images {
+            let row = "case_id = \(Self.imageHolder) AND file = ?1"
+            try sql.run("UPDATE file_uses SET at = min(at, ?2) WHERE \(row)", image.bytes, time)
+            try release("\(row) AND at <= ?2", image.bytes, time - Self.uploadLifetime)
+            count += UInt32(sql.db.changesCount)
+        }
+        return count
     }
 
     /// Removes a case's files and unattached uploads, except those that another case uses.

@@ -27,6 +27,15 @@ extension ShardWriter {
             try files.put(bytes, as: number, of: file, at: memory.state.shardTime)
             try files.expire(at: memory.state.shardTime, limit: 1)
             return try answer(count: 1, more: false)
+        case .addImage(let file, let size):
+            let image = Attachment(size: size, sha256: file)
+            let isStored = try files.addImage(image, at: memory.state.shardTime)
+            return try answer(count: isStored ? 1 : 0, more: false)
+        case .keepImages(let images):
+            return try answer(count: try files.keepImages(images), more: false)
+        case .releaseImages(let images):
+            let count = try files.releaseImages(images, at: memory.state.shardTime)
+            return try answer(count: count, more: false)
         case .repairFile(let part, let content):
             let isStored = try files.repair(part, with: content)
             // An erasure came first, so this entry has brought erased content back into the log.

@@ -1985,156 +1985,6 @@ extension CaseClient {
 }
 
 extension CaseClient {
-    /// The calls of the service `HelpCenter`.
-    public var helpCenter: HelpCenter { HelpCenter(client: self) }
-
-    /// Reads the public articles without a token. No response depends on an internal article, and none
-    /// has an example question. Each network address may call at the rate of one requester.
-    public struct HelpCenter: Sendable {
-        let client: CaseClient
-
-        /// Lists the public articles by position and title, without their texts and excerpts.
-        /// - Parameters:
-        ///   - externalID: Lists only the articles that were imported with this ID.
-        ///   - pageSize: The most articles on the page, from 1 to 500. The default is 500.
-        ///   - pageToken: The `next_page_token` of the previous page.
-        ///   - options: The deadline and token of this call.
-        public func list(
-            externalID: String = "",
-            pageSize: UInt32 = 0,
-            pageToken: String = "",
-            options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> PublicArticles {
-            try await client.read(HelpCenterMethods.list, .with { $0.externalID = externalID; $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
-        }
-
-        /// Returns a page of the help center's home or of a category: its subcategories, and then its own
-        /// articles. An unknown category, or one without public articles, has neither.
-        /// - Parameters:
-        ///   - category: The category's slug, such as `billing/refunds`. Leave it out for the help center's home.
-        ///   - pageSize: The most subcategories and articles on the page together, from 1 to 100. The default is 100.
-        ///   - pageToken: The `next_page_token` of the previous page.
-        ///   - options: The deadline and token of this call.
-        public func browse(
-            category: String = "",
-            pageSize: UInt32 = 0,
-            pageToken: String = "",
-            options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> PublicArticles {
-            try await client.read(HelpCenterMethods.browse, .with { $0.category = category; $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
-        }
-
-        /// Returns the public articles that match a question, the best first, each with an excerpt.
-        /// - Parameters:
-        ///   - query: The question. Only its first 2,048 bytes count, and the request may have 16 KiB.
-        ///   - pageSize: The most articles on the page, from 1 to 20. The default is 3.
-        ///   - pageToken: The `next_page_token` of the previous page.
-        ///   - options: The deadline and token of this call.
-        public func search(
-            _ query: String,
-            pageSize: UInt32 = 0,
-            pageToken: String = "",
-            options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> PublicArticles {
-            try await client.read(HelpCenterMethods.search, .with { $0.query = query; $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
-        }
-
-        /// Returns one public article with its text, or none if the slug is unknown or an internal
-        /// article's.
-        /// - Parameters:
-        ///   - slug: The article's slug.
-        ///   - options: The deadline and token of this call.
-        public func read(
-            _ slug: String,
-            options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> PublicArticles {
-            try await client.read(HelpCenterMethods.read, .with { $0.slug = slug }, options)
-        }
-
-        /// Returns the company's logo.
-        /// - Parameters:
-        ///   - options: The deadline and token of this call.
-        public func logo(
-            options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> Logo {
-            try await client.read(HelpCenterMethods.getLogo, .init(), options)
-        }
-    }
-}
-
-extension CaseClient {
-    /// The calls of the service `Intake`.
-    public var intake: Intake { Intake(client: self) }
-
-    /// Accepts incoming emails, chats and calls. Requires the role intake, supervisor or admin.
-    /// Duplicates are detected by Message-ID, chat ID or call ID, however they arrive, and return the
-    /// original result.
-    public struct Intake: Sendable {
-        let client: CaseClient
-
-        /// Lists the emails that were rejected in the last 30 days, newest first. For supervisors and
-        /// admins.
-        /// - Parameters:
-        ///   - pageSize: The most emails on the page, from 1 to 500. The default is 100.
-        ///   - pageToken: The `next_page_token` of the previous page.
-        ///   - options: The deadline and token of this call.
-        public func listRejected(
-            pageSize: UInt32 = 0,
-            pageToken: String = "",
-            options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> ListRejectedResponse {
-            try await client.read(IntakeMethods.listRejected, .with { $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
-        }
-
-        /// Lists the emails that were rejected in the last 30 days, newest first. For supervisors and
-        /// admins.
-        ///
-        /// The sequence reads one page after the other, as it is iterated.
-        /// - Parameters:
-        ///   - options: The deadline and token of each call.
-        /// - Returns: The emails, newest first.
-        public func rejected(
-            options: CaseCallOptions = CaseCallOptions()
-        ) -> PagedList<RejectedEmail> {
-            PagedList<RejectedEmail>(client, IntakeMethods.listRejected, .with { $0.pageSize = 500 }, options, items: { $0.emails })
-        }
-
-        /// Adds the sample cases that are missing, and assigns them to the caller. They are five emails
-        /// and a chat from made-up customers, who reply soon after the first response. Unless people have
-        /// written articles, it also adds sample articles, and two chats that the AI agent serves.
-        /// Requires a supervisor.
-        /// - Parameters:
-        ///   - options: The idempotency key, deadline and token of this call.
-        /// - Returns: The samples that exist after the call. The longest waiting comes first.
-        @discardableResult
-        public func addSamples(
-            options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> [Case] {
-            try await client.command(IntakeMethods.addSamples, .init(), options).cases
-        }
-
-        /// Lists the sample cases, also those in the Trash. Requires a supervisor.
-        /// - Parameters:
-        ///   - options: The deadline and token of this call.
-        /// - Returns: The samples that exist after the call. The longest waiting comes first.
-        public func samples(
-            options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> [Case] {
-            try await client.read(IntakeMethods.listSamples, .init(), options).cases
-        }
-
-        /// Erases all sample cases, and no other case. Requires a supervisor.
-        /// - Parameters:
-        ///   - options: The idempotency key, deadline and token of this call.
-        public func removeSamples(
-            options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) {
-            _ = try await client.command(IntakeMethods.removeSamples, .init(), options)
-        }
-    }
-}
-
-extension CaseClient {
     /// The calls of the service `Articles`.
     public var articles: Articles { Articles(client: self) }
 
@@ -2227,6 +2077,200 @@ extension CaseClient {
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) {
             _ = try await client.command(ArticlesMethods.remove, .with { $0.name = name }, options)
+        }
+
+        /// Stores an image for articles, and returns the path by which their texts show it. Adding the
+        /// same image again is harmless. An image is removed when no kept version of any article has named
+        /// it for a day. Fails with the kind `quota-exceeded` if there is no room.
+        /// - Parameters:
+        ///   - content: A PNG, JPEG, GIF or WebP file of at most 5 MiB. Its first bytes decide.
+        ///   - options: The deadline and token of this call.
+        /// - Returns: `/help/images/` and the file's SHA-256 in hexadecimal. An article's text shows the image with
+        ///   `![words](PATH)`.
+        @discardableResult
+        public func addImage(
+            _ content: [UInt8],
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> String {
+            try await client.write(ArticlesMethods.addImage, .with { $0.content = content }, options.slow).path
+        }
+
+        /// Reads one chunk of an image, also of an internal article. `GET /help/images/DIGEST` with the
+        /// token returns the whole image.
+        /// - Parameters:
+        ///   - path: The image's path, as an article's text has it: `/help/images/DIGEST`.
+        ///   - chunk: The chunk's number, starting at 0. Every chunk except the last is 1 MiB.
+        ///   - options: The deadline and token of this call.
+        public func imageChunk(
+            _ path: String,
+            chunk: UInt32 = 0,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> ImageChunk {
+            try await client.read(ArticlesMethods.getImage, .with { $0.path = path; $0.chunk = chunk }, options)
+        }
+    }
+}
+
+extension CaseClient {
+    /// The calls of the service `HelpCenter`.
+    public var helpCenter: HelpCenter { HelpCenter(client: self) }
+
+    /// Reads the public articles without a token. No response depends on an internal article, and none
+    /// has an example question. Each network address may call at the rate of one requester.
+    public struct HelpCenter: Sendable {
+        let client: CaseClient
+
+        /// Lists the public articles by position and title, without their texts and excerpts.
+        /// - Parameters:
+        ///   - externalID: Lists only the articles that were imported with this ID.
+        ///   - pageSize: The most articles on the page, from 1 to 500. The default is 500.
+        ///   - pageToken: The `next_page_token` of the previous page.
+        ///   - options: The deadline and token of this call.
+        public func list(
+            externalID: String = "",
+            pageSize: UInt32 = 0,
+            pageToken: String = "",
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> PublicArticles {
+            try await client.read(HelpCenterMethods.list, .with { $0.externalID = externalID; $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
+        }
+
+        /// Returns a page of the help center's home or of a category: its subcategories, and then its own
+        /// articles. An unknown category, or one without public articles, has neither.
+        /// - Parameters:
+        ///   - category: The category's slug, such as `billing/refunds`. Leave it out for the help center's home.
+        ///   - pageSize: The most subcategories and articles on the page together, from 1 to 100. The default is 100.
+        ///   - pageToken: The `next_page_token` of the previous page.
+        ///   - options: The deadline and token of this call.
+        public func browse(
+            category: String = "",
+            pageSize: UInt32 = 0,
+            pageToken: String = "",
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> PublicArticles {
+            try await client.read(HelpCenterMethods.browse, .with { $0.category = category; $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
+        }
+
+        /// Returns the public articles that match a question, the best first, each with an excerpt.
+        /// - Parameters:
+        ///   - query: The question. Only its first 2,048 bytes count, and the request may have 16 KiB.
+        ///   - pageSize: The most articles on the page, from 1 to 20. The default is 3.
+        ///   - pageToken: The `next_page_token` of the previous page.
+        ///   - options: The deadline and token of this call.
+        public func search(
+            _ query: String,
+            pageSize: UInt32 = 0,
+            pageToken: String = "",
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> PublicArticles {
+            try await client.read(HelpCenterMethods.search, .with { $0.query = query; $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
+        }
+
+        /// Returns one public article with its text, or none if the slug is unknown or an internal
+        /// article's.
+        /// - Parameters:
+        ///   - slug: The article's slug.
+        ///   - options: The deadline and token of this call.
+        public func read(
+            _ slug: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> PublicArticles {
+            try await client.read(HelpCenterMethods.read, .with { $0.slug = slug }, options)
+        }
+
+        /// Returns the company's logo.
+        /// - Parameters:
+        ///   - options: The deadline and token of this call.
+        public func logo(
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> Logo {
+            try await client.read(HelpCenterMethods.getLogo, .init(), options)
+        }
+
+        /// Reads one chunk of an image that a public article shows. Only the node's own web server may
+        /// call it. Other programs use `GET /help/images/DIGEST`.
+        /// - Parameters:
+        ///   - path: The image's path, as an article's text has it: `/help/images/DIGEST`.
+        ///   - chunk: The chunk's number, starting at 0. Every chunk except the last is 1 MiB.
+        ///   - options: The deadline and token of this call.
+        public func imageChunk(
+            _ path: String,
+            chunk: UInt32 = 0,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> ImageChunk {
+            try await client.read(HelpCenterMethods.getImage, .with { $0.path = path; $0.chunk = chunk }, options)
+        }
+    }
+}
+
+extension CaseClient {
+    /// The calls of the service `Intake`.
+    public var intake: Intake { Intake(client: self) }
+
+    /// Accepts incoming emails, chats and calls. Requires the role intake, supervisor or admin.
+    /// Duplicates are detected by Message-ID, chat ID or call ID, however they arrive, and return the
+    /// original result.
+    public struct Intake: Sendable {
+        let client: CaseClient
+
+        /// Lists the emails that were rejected in the last 30 days, newest first. For supervisors and
+        /// admins.
+        /// - Parameters:
+        ///   - pageSize: The most emails on the page, from 1 to 500. The default is 100.
+        ///   - pageToken: The `next_page_token` of the previous page.
+        ///   - options: The deadline and token of this call.
+        public func listRejected(
+            pageSize: UInt32 = 0,
+            pageToken: String = "",
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> ListRejectedResponse {
+            try await client.read(IntakeMethods.listRejected, .with { $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
+        }
+
+        /// Lists the emails that were rejected in the last 30 days, newest first. For supervisors and
+        /// admins.
+        ///
+        /// The sequence reads one page after the other, as it is iterated.
+        /// - Parameters:
+        ///   - options: The deadline and token of each call.
+        /// - Returns: The emails, newest first.
+        public func rejected(
+            options: CaseCallOptions = CaseCallOptions()
+        ) -> PagedList<RejectedEmail> {
+            PagedList<RejectedEmail>(client, IntakeMethods.listRejected, .with { $0.pageSize = 500 }, options, items: { $0.emails })
+        }
+
+        /// Adds the sample cases that are missing, and assigns them to the caller. They are five emails
+        /// and a chat from made-up customers, who reply soon after the first response. Unless people have
+        /// written articles, it also adds sample articles, and two chats that the AI agent serves.
+        /// Requires a supervisor.
+        /// - Parameters:
+        ///   - options: The idempotency key, deadline and token of this call.
+        /// - Returns: The samples that exist after the call. The longest waiting comes first.
+        @discardableResult
+        public func addSamples(
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [Case] {
+            try await client.command(IntakeMethods.addSamples, .init(), options).cases
+        }
+
+        /// Lists the sample cases, also those in the Trash. Requires a supervisor.
+        /// - Parameters:
+        ///   - options: The deadline and token of this call.
+        /// - Returns: The samples that exist after the call. The longest waiting comes first.
+        public func samples(
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [Case] {
+            try await client.read(IntakeMethods.listSamples, .init(), options).cases
+        }
+
+        /// Erases all sample cases, and no other case. Requires a supervisor.
+        /// - Parameters:
+        ///   - options: The idempotency key, deadline and token of this call.
+        public func removeSamples(
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) {
+            _ = try await client.command(IntakeMethods.removeSamples, .init(), options)
         }
     }
 }

@@ -538,6 +538,14 @@ extension ArchiveRun {
     }
 }
 
+extension Article {
+    /// The time at which this version was written.
+    public var updatedAt: Date {
+        get { Date(milliseconds: updatedAtMs) }
+        set { updatedAtMs = newValue.milliseconds }
+    }
+}
+
 extension PublicArticle {
     /// The time of the article's last change.
     public var updatedAt: Date {
@@ -551,14 +559,6 @@ extension RejectedEmail {
     public var createdAt: Date {
         get { Date(milliseconds: createdAtMs) }
         set { createdAtMs = newValue.milliseconds }
-    }
-}
-
-extension Article {
-    /// The time at which this version was written.
-    public var updatedAt: Date {
-        get { Date(milliseconds: updatedAtMs) }
-        set { updatedAtMs = newValue.milliseconds }
     }
 }
 

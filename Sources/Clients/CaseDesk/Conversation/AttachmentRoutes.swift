@@ -73,7 +73,7 @@ extension DeskRoutes {
         return sessionToken(of: request).isEmpty && (bearerToken(of: request) != nil || !wantsPage)
     }
 
-    private func bearerToken(of request: Request) -> String? {
+    func bearerToken(of request: Request) -> String? {
         let parts = request.headers[.authorization]?.split(separator: " ", maxSplits: 1) ?? []
         return parts.count == 2 && parts[0].lowercased() == "bearer" ? String(parts[1]) : nil
     }
@@ -104,7 +104,7 @@ extension DeskRoutes {
     /// resources, and only this site may embed it in a frame.
     private static let inert = "default-src 'none'; frame-ancestors 'self'"
 
-    private static func plain(_ text: String) -> Response {
+    static func plain(_ text: String) -> Response {
         Response(
             status: .ok,
             headers: [.contentType: "text/plain; charset=utf-8"],

@@ -1,10 +1,11 @@
 import CaseClient
 import CaseModel
+import HTTP1Transport
 import Hummingbird
 import WebPages
 
 extension Area {
-    /// The route behind `RichText`. The areas that have such a field load this folder.
+    /// The routes behind `RichText`. The areas that have such a field load this folder.
     static let editor = Area(loads: [], routes: DeskRoutes.addEditor)
 }
 
@@ -23,6 +24,21 @@ extension DeskRoutes {
             let images = values["images"].split(separator: "\n", maxSplits: Self.imagesMax)
             let markup = editor.markup(of: values["text"], images: images.map(String.init))
             return html(HTML(stringLiteral: markup))
+        }
+        router.post("article-images") { request, _ in
+            try await signedIn(request) { session in
+                guard session.writesArticles else { throw HTTPError(.forbidden) }
+                let path = try await HTTP1Connection.withBody(
+                    of: request,
+                    upTo: ArticleImage.bytesMax
+                ) { body in
+                    try await client.articles.addImage(
+                        Array(body.readableBytesView),
+                        options: CaseCallOptions(token: session.token)
+                    )
+                }
+                return Self.plain(path)
+            }
         }
     }
 }

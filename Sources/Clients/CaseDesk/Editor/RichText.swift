@@ -1,3 +1,4 @@
+import CaseClient
 import CommonMark
 import Translations
 import WebPages
@@ -8,8 +9,9 @@ import WebPages
 /// `rich-text.js` puts the formatted text in its place, so the area must load the folder `Editor`.
 struct RichText {
     /// True for an article, which has headings and is read as full CommonMark. See `Markdown`.
+    /// Its images are uploaded as soon as they are pasted.
     var hasHeadings = false
-    /// True if a pasted or dropped image stands in the text. Only a message can keep its file.
+    /// True if a pasted or dropped image stands in the text, and is sent with the message's files.
     var hasImages = false
     /// False if the form shows `toolbar` in a place of its own, or not at all.
     var hasToolbar = true
@@ -26,25 +28,36 @@ struct RichText {
     }
 
     func html(around textarea: HTML, with markdown: String, _ t: Language) -> HTML {
-        let headings: HTML? = hasHeadings ? " data-headings" : nil
+        let headings: HTML? = hasHeadings ? " data-headings \(uploadTexts(t))" : nil
         let images: HTML? = hasImages ? " data-images" : nil
         let tools: HTML? = hasToolbar ? toolbar(t) : nil
         return """
             <rich-text data-html="\(markup(of: markdown))"\(headings)\(images) data-address="\(t("Link address"))" \
             data-apply="\(t("Apply"))" data-unlink="\(t("Remove link"))" \
             data-no-address="\(t("Enter a web address or an email address."))" \
-            data-no-image="\(t("Images can stand only in replies and notes."))">\
+            data-no-image="\(t("Images can stand only in replies, notes and articles."))">\
             \(tools)\(textarea)</rich-text>
+            """
+    }
+
+    private func uploadTexts(_ t: Language) -> HTML {
+        let size = ArticleImage.bytesMax >> 20
+        return """
+            data-bytes-max="\(ArticleImage.bytesMax)" data-uploading="\(t("Uploading the image…"))" \
+            data-unfit="\(t("An image must be a PNG, JPEG, GIF or WebP file of at most \(size) MB."))" \
+            data-full="\(t("There is no room for more images right now. Ask a supervisor."))" \
+            data-failed="\(t("The image could not be uploaded. Try again."))"
             """
     }
 
     /// The buttons that format. They are one stop for Tab, and the arrow keys lead through them.
     func toolbar(_ t: Language) -> HTML {
         func button(_ format: String, _ icon: Icon, _ label: String, _ key: String) -> HTML {
-            """
-            <button type="button" class="icon bare" data-format="\(format)" aria-label="\(label)" \
-            title="\(label) (\(key))" tabindex="\(format == "bold" ? "0" : "-1")">\(icon.html())</button>
-            """
+            let title = key.isEmpty ? label : "\(label) (\(key))"
+            return """
+                <button type="button" class="icon bare" data-format="\(format)" aria-label="\(label)" \
+                title="\(title)" tabindex="\(format == "bold" ? "0" : "-1")">\(icon.html())</button>
+                """
         }
         var buttons = [
             button("bold", .bold, t("Bold"), "Ctrl B"),
@@ -54,7 +67,10 @@ struct RichText {
             button("numbers", .numbers, t("Numbered list"), "Ctrl Shift 7"),
             button("quote", .quote, t("Quote"), "Ctrl Shift 9"),
         ]
-        if hasHeadings { buttons.append(button("heading", .heading, t("Heading"), "##")) }
+        if hasHeadings {
+            buttons.append(button("heading", .heading, t("Heading"), "##"))
+            buttons.append(button("image", .image, t("Insert image"), ""))
+        }
         return
             #"<span class="formats" role="toolbar" aria-label="\#(t("Formatting"))">\#(buttons)</span>"#
     }

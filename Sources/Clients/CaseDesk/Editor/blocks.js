@@ -4,7 +4,7 @@
 // A block is a line `{ runs }`, a heading `{ runs, level }`, a list `{ items, start }` whose items are arrays of blocks,
 // `{ quote }`, `{ code }` or `{ isRule }`. A run is `{ text }` or `{ picture, alt }`, with the marks `bold`, `italic`,
 // `strike`, `code` and `href`.
-import { sourceOf, takeSource } from "./pictures.js";
+import { articleImageAt, sourceOf, takeSource } from "./pictures.js";
 
 // The renderer flattens lists and quotations that are nested deeper, and makes no link of a longer address.
 const depthMax = 8, addressMax = 2048;
@@ -111,7 +111,7 @@ function read(root, outer, depth = 0) {
 
   function picture(node, marks) {
     const { alt } = node, source = node.getAttribute("src");
-    const name = outer.isPasted ? takeSource(source) : node.dataset.name;
+    const name = articleImageAt(source) ?? (outer.isPasted ? takeSource(source) : node.dataset.name);
     if (name) runs.push({ href: marks.href, picture: name, alt: alt === node.dataset.name ? "" : alt });
     else words(alt, { ...marks, href: marks.href ?? (/^https?:/.test(source) ? safeAddress(source) : undefined) });
   }

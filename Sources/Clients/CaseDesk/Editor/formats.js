@@ -12,6 +12,7 @@ function format(editor, name) {
   const { area, field } = editor;
   if (field.readOnly) return;
   if (name === "link") return askForLink(editor);
+  if (name === "image") return editor.chooseImages();
   if (commands[name]) command(commands[name]);
   else if (name === "heading") command("formatBlock", isOn(area, name) ? "div" : "h2");
   else if (name === "quote") isOn(area, name) ? command("outdent") : command("formatBlock", "blockquote");
@@ -23,7 +24,7 @@ const editorOf = button => button.closest("rich-text") ?? button.form.querySelec
 
 // Shows which formats apply at the cursor.
 export function showFormats(editor) {
-  for (const button of editor.field.form.querySelectorAll("[data-format]")) {
+  for (const button of editor.field.form.querySelectorAll("[data-format]:not([data-format=image])")) {
     if (editorOf(button) === editor) button.ariaPressed = isOn(editor.area, button.dataset.format);
   }
 }

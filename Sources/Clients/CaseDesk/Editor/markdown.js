@@ -1,6 +1,7 @@
 // Writes blocks as Markdown that the server renders as the editor shows them. Programs read the same text, so only
 // characters that could be taken for markup are escaped.
 import { isBlank, isLine, trimmed } from "./blocks.js";
+import { isArticleImage } from "./pictures.js";
 
 // Markdown drops indentation and repeated empty lines, and HTML repeated spaces. Neither drops this one.
 const fixedSpace = "\xa0";
@@ -38,13 +39,15 @@ function words(text, isBeforeSpace) {
   return markdown + escaped(text.slice(done));
 }
 
+const addressOf = picture => isArticleImage(picture) ? picture : `attachment:${encodeURIComponent(picture).replace(/[()]/g, mark => mark === "(" ? "%28" : "%29")}`;
+
 const fenceFor = (code, least) => "`".repeat((code.match(/`+/g) ?? []).reduce((most, run) => Math.max(most, run.length + 1), least));
 
 // Returns the parts of a line: strings, and `{ opens }` or `{ closes }` for a mark.
 function partsOf(runs, names, isBeforeSpace) {
   const [name, ...inner] = names, groups = [];
   if (!name) return runs.flatMap(({ text, picture, alt, code, href }, at) => {
-    if (picture) return `![${escaped(alt.replace(/\s+/g, " "))}](attachment:${encodeURIComponent(picture).replace(/[()]/g, mark => mark === "(" ? "%28" : "%29")})`;
+    if (picture) return `![${escaped(alt.replace(/\s+/g, " "))}](${addressOf(picture)})`;
     if (!code) {
       const markdown = href ? escaped(text) : words(text, isBeforeSpace && at === runs.length - 1), start = markdown.length - markdown.trimStart().length;
       return [markdown.slice(0, start), markdown.trim(), markdown.slice(start + markdown.trim().length)].filter(Boolean);

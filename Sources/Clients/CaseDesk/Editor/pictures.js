@@ -1,5 +1,8 @@
 // Keeps the images that stand in messages, from pasting until sending. The text names each as `![…](attachment:NAME)`,
 // and it is uploaded with the message's other files. It is stored like a draft, and goes when no draft names it.
+//
+// An article's image is uploaded at once, and its name is its path.
+import { fetchWhole } from "../Frame/pending.js";
 import { storedLarge, storeLarge } from "../Frame/storage.js";
 
 // A larger image is an attachment.
@@ -8,7 +11,19 @@ const bytesMax = 10 << 20;
 const sources = new Map();
 
 export const isPicture = file => /^image\/(png|jpeg|gif|webp)$/.test(file.type) && file.size <= bytesMax;
-export const sourceOf = name => sources.get(name) ?? "data:,";
+export const isArticleImage = name => /^\/help\/images\/[\da-f]{64}$/.test(name);
+export const sourceOf = name => isArticleImage(name) ? name : sources.get(name) ?? "data:,";
+
+// Returns the path of an article's image at this address, or nothing for any other address.
+export const articleImageAt = source => [source?.replace(location.origin, "")].find(isArticleImage);
+
+// Stores a file as an article's image, and returns its path. Throws the name of the editor's text that says why not.
+export async function upload(file, bytesMax) {
+  if (!file || file.size > bytesMax) throw "unfit";
+  const answer = await fetchWhole("/article-images", { method: "POST", body: file }).catch(() => ({}));
+  if (answer.ok && !answer.redirected) return answer.text;
+  throw { 400: "unfit", 409: "full" }[answer.status] ?? "failed";
+}
 
 // Keeps an image that is given as a `data:` address. Returns its name, or nothing for any other address.
 export function takeSource(source, name) {

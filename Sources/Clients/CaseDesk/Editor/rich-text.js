@@ -9,7 +9,7 @@ import { blocksOfEditor, blocksOfPaste, blocksOfServer, htmlOf, isBlank, line, l
 import { command, isCommanded, lineBefore, put, selectBack } from "./caret.js";
 import { formatByKey, formatTyped, leaveBlock, link, showFormats } from "./formats.js";
 import { addressesIn, markdownOf } from "./markdown.js";
-import { fileOf, isPicture, load, namesIn, takeFile } from "./pictures.js";
+import { fileOf, isArticleImage, isPicture, load, namesIn, takeFile, upload } from "./pictures.js";
 
 // Longer HTML is pasted as its plain text. The limit leaves room for images.
 const pastedMax = 30 << 20;
@@ -51,6 +51,8 @@ class RichText extends HTMLElement {
   #length = 0;
   #runs = new Set();
   #lastChange;
+  // Safari forgets an open file dialog whose field has no reference.
+  #picker;
 
   connectedCallback() {
     if (this.area) return;
@@ -233,7 +235,15 @@ class RichText extends HTMLElement {
     const href = /^https?:\S+$/.test(text) && safeAddress(text), selection = getSelection();
     if (href && !selection.isCollapsed && !addressesIn(String(selection)).length) return link(this.area, href);
     const blocks = html && html.length < pastedMax && !this.#isSource ? blocksOfPaste(html) : [];
-    if (!("images" in this.dataset) && JSON.stringify(blocks).includes('"picture":')) {
+    const json = JSON.stringify(blocks), pictures = [...new Set([...json.matchAll(/"picture":"([^"]+)"/g)].map(([, name]) => name))];
+    const embedded = pictures.filter(name => !isArticleImage(name));
+    if ("headings" in this.dataset && embedded.length) {
+      // An image that is refused leaves its words behind.
+      const withPaths = paths => (_, value) => !embedded.includes(value?.picture) ? value
+        : { ...value, picture: paths[embedded.indexOf(value.picture)], ...!paths[embedded.indexOf(value.picture)] && { text: value.alt } };
+      return this.#upload(embedded.map(fileOf), paths => JSON.parse(json, withPaths(paths)));
+    }
+    if (!("images" in this.dataset || "headings" in this.dataset) && pictures.length) {
       put(linesOf(text));
       return this.#refuseImage();
     }
@@ -249,6 +259,7 @@ class RichText extends HTMLElement {
 
   // Images stand in the text. Other files are left to files.js, which attaches them.
   #takeFiles(event, files) {
+    if ("headings" in this.dataset) return void (event.stopPropagation(), this.#uploadFiles(files));
     if (!("images" in this.dataset)) return this.field.form.querySelector(".attach") || this.#refuseImage();
     if (!files.every(isPicture) || this.#isSource) return;
     event.stopPropagation();
@@ -258,8 +269,42 @@ class RichText extends HTMLElement {
     }));
   }
 
-  #refuseImage() {
-    if (!this.querySelector(":scope > .late")) this.append(make("p", { className: "late", role: "alert" }, this.dataset.noImage));
+  #refuseImage() { this.#complain(this.dataset.noImage); }
+
+  #complain(words) {
+    this.querySelector(":scope > .late")?.remove();
+    this.append(make("p", { className: "late", role: "alert" }, words));
+  }
+
+  chooseImages() {
+    this.#picker = make("input", { type: "file", multiple: true, accept: "image/png,image/jpeg,image/gif,image/webp",
+      onchange: ({ target }) => this.#uploadFiles([...target.files]) });
+    this.#picker.click();
+  }
+
+  // A file's name is the best description that there is. Browsers call a screenshot "image.png".
+  #uploadFiles(files) {
+    const alts = files.map(({ name = "" }) => name.replace(/\.\w+$|^image\.\w+$/, "").replace(/[-_]+/g, " "));
+    this.#upload(files, paths => paths.flatMap((picture, at) => picture ? [{ runs: [{ picture, alt: alts[at] }] }] : []));
+  }
+
+  // Uploads an article's images, and puts the blocks that `blocksOf` makes of their paths at the cursor. A refused image has
+  // no path. The form can't be sent meanwhile.
+  #upload(files, blocksOf) {
+    const { dataset, field: { form } } = this, paths = [], status = make("p", { className: "soft", role: "status" }, dataset.uploading);
+    if (this.#isSource) return this.#complain(dataset.failed);
+    let reason;
+    this.append(status);
+    form.dataset.underWay = "";
+    track((async () => {
+      for (const file of files) paths.push(await upload(await file, Number(dataset.bytesMax)).catch(why => void (reason = why)));
+      status.remove();
+      if (!this.querySelector(":scope > [role=status]")) delete form.dataset.underWay;
+      if (!this.isConnected) return;
+      this.focus();
+      put(blocksOf(paths));
+      if (reason) this.#complain(dataset[reason]);
+    })());
   }
 
   // The cursor

@@ -38,7 +38,10 @@ struct DeskRoutes: Sendable {
         let router = Router()
         api.add(to: router)
         // A middleware applies only to later routes. Other sites may frame and post to these.
-        channels.add(to: router)
+        channels.add(to: router) { request in
+            let token = sessionToken(of: request)
+            return token.isEmpty ? bearerToken(of: request) ?? "" : token
+        }
         router.add(middleware: PagePolicy(logger: logger))
         page(router, "/") { session, _, _ in .redirect(to: Self.home(of: session.me)) }
         // Uptime checks ask with HEAD.

@@ -19,7 +19,7 @@ struct ArticleCommand: AsyncParsableCommand {
             """,
         subcommands: [
             Add.self, Show.self, List.self, Change.self, Remove.self, Versions.self, Import.self,
-            Export.self,
+            Export.self, AddImage.self,
         ]
     )
 

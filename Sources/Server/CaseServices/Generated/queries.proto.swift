@@ -37,6 +37,8 @@ enum ShardQuestion {
         82: ReadSuspendedSize.self,
         95: PassHint.self,
         110: ReadCreation.self,
+        111: ReadImageChunk.self,
+        112: ReadImagesSize.self,
         140: ReadFilePart.self,
         141: CheckReplica.self,
         145: FindWords.self,
@@ -85,6 +87,8 @@ extension CountHeld { static let fieldNumber: UInt64 = 22 }
 extension ReadSuspendedSize { static let fieldNumber: UInt64 = 82 }
 extension PassHint { static let fieldNumber: UInt64 = 95 }
 extension ReadCreation { static let fieldNumber: UInt64 = 110 }
+extension ReadImageChunk { static let fieldNumber: UInt64 = 111 }
+extension ReadImagesSize { static let fieldNumber: UInt64 = 112 }
 extension ReadFilePart { static let fieldNumber: UInt64 = 140 }
 extension CheckReplica { static let fieldNumber: UInt64 = 141 }
 extension FindWords { static let fieldNumber: UInt64 = 145 }
@@ -920,6 +924,43 @@ package struct ReadFilePart: Hashable, Sendable, ProtoMessage {
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.part = try reader.plain(1)
+    }
+}
+
+/// Reads a chunk of an article's image. It finds no other file, whatever its digest.
+package struct ReadImageChunk: Hashable, Sendable, ProtoMessage {
+    package var file: SHA256Digest
+    package var number: UInt32
+
+    package init(
+        file: SHA256Digest,
+        number: UInt32 = 0
+    ) {
+        self.file = file
+        self.number = number
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.number)
+        writer.plain(1, self.file)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.file = try reader.plain(1)
+        self.number = try reader.plain(2)
+    }
+}
+
+/// Reads the number of bytes that the shard's images of articles count as.
+package struct ReadImagesSize: Hashable, Sendable, ProtoMessage {
+    package init(
+    ) {
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
     }
 }
 

@@ -361,7 +361,8 @@ extension ShardCommand {
             epoch
         case .onCase, .claim, .recordClaim, .closeQueue, .beginDelivery, .endDelivery,
             .allowAutomatic, .rejectEmail, .setService, .retryDeliveries, .raiseVersion, .putChunk,
-            .repairFile, .markSeen, .readMention, .onProfile, .eraseProfile, .skipNumbers:
+            .repairFile, .markSeen, .readMention, .onProfile, .eraseProfile, .skipNumbers,
+            .addImage, .keepImages, .releaseImages:
             nil
         }
     }

@@ -63,8 +63,11 @@ struct Budgets: Sendable {
     /// Calls of the help center, against `requester-rate`. They are apart from the others, so that
     /// reading never keeps a visitor from writing.
     let reading = Budget(periodSeconds: 1, burstPeriods: 10, networkFactor: 1, nodeFactor: 10)
+    /// Chunks of public articles' images, against `requester-rate`. They are apart from `reading`,
+    /// so that a page's images never cost a reader the next page.
+    let images = Budget(periodSeconds: 1, burstPeriods: 10, networkFactor: 1, nodeFactor: 10)
     /// Customers' requests that may be stored, in KiB, against the setting `requester-budget`.
     let storage = Budget(periodSeconds: 3_600, networkFactor: 3, nodeFactor: 8)
-    /// Customers' uploads, in KiB. The shards limit those of all customers together.
+    /// Customers' uploads and agents' images, in KiB. The shards limit all of them together.
     let uploads = Budget(periodSeconds: 3_600, networkFactor: 3, nodeFactor: nil)
 }

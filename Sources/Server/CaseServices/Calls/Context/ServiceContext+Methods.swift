@@ -12,6 +12,8 @@ struct SystemChange<Response> {
     /// Nil for the precondition that a `PutRequest` states, if any.
     var condition: SystemCondition?
     let answer: @Sendable (SystemReceipt) -> Response
+    /// Runs before the command is proposed, and refuses the request by throwing.
+    var prepare: (@Sendable () async throws -> Void)?
 }
 
 // Helpers that register write and read methods for the directory and the settings.
@@ -33,22 +35,41 @@ extension ServiceContext {
                 }
                 let scope = try scope(actor, method.path, request)
                 let change = try read(request, actor)
-                proposeSystem(
-                    change.command,
-                    by: actor,
-                    // A scope stores a hash of the request, against which a secret can be guessed.
-                    scope: change.command.setsSecret ? nil : scope,
-                    condition: change.condition ?? request.condition
-                ) { [self] result in
-                    guard change.command.setsRules, case .success = result else {
-                        return reply.answer(result, change.answer)
-                    }
-                    // The caller's next case must get the new rules.
-                    Task { [self] in
-                        await QueueRuleSync.notifyAll(self)
-                        reply.answer(result, change.answer)
-                    }
+                let condition = change.condition ?? request.condition
+                guard let prepare = change.prepare else {
+                    return submit(change, if: condition, by: actor, scope, reply)
                 }
+                detached { [self] (result: Result<Void, WireError>) in
+                    if case .failure(let error) = result { return reply.fail(RPCStatus(error)) }
+                    submit(change, if: condition, by: actor, scope, reply)
+                } _: {
+                    try await prepare()
+                }
+            }
+        }
+    }
+
+    private func submit<Response>(
+        _ change: SystemChange<Response>,
+        if condition: SystemCondition?,
+        by actor: Actor,
+        _ scope: IdempotencyScope,
+        _ reply: MessageReply<Response>
+    ) {
+        proposeSystem(
+            change.command,
+            by: actor,
+            // A scope stores a hash of the request, against which a secret can be guessed.
+            scope: change.command.setsSecret ? nil : scope,
+            condition: condition
+        ) { [self] result in
+            guard change.command.setsRules, case .success = result else {
+                return reply.answer(result, change.answer)
+            }
+            // The caller's next case must get the new rules.
+            Task { [self] in
+                await QueueRuleSync.notifyAll(self)
+                reply.answer(result, change.answer)
             }
         }
     }

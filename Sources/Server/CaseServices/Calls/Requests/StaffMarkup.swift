@@ -7,9 +7,7 @@ extension CaseAction {
     /// Refuses a message of staff's that shows an image without having its file. The reader would
     /// otherwise get a gap where the author saw a picture.
     func requireImages(among files: [Attachment], by actor: Actor) throws(WireError) {
-        guard actor.role.speaksForCompany, !isFromCustomer else { return }
-        if actor.role == .integration, case .create = self { return }
-        for (field, text) in messages where text.contains(Markdown.imageScheme) {
+        for (field, text) in messages(by: actor) where text.contains(Markdown.imageScheme) {
             guard let name = Markdown(message: text, images: files.imageNames).missingImage
             else { continue }
             throw .invalid(
@@ -19,7 +17,34 @@ extension CaseAction {
         }
     }
 
-    /// The texts that can have the command's files, each with its field in the request.
+    /// The texts in Markdown that can have the command's files, each with its field in the request.
+    func messages(by actor: Actor) -> [(field: String, text: String)] {
+        guard actor.role.speaksForCompany, !isFromCustomer else { return [] }
+        if actor.role == .integration, case .create = self { return [] }
+        return messages
+    }
+
+    /// Changes each of `messages`.
+    mutating func rewriteMessages(_ change: (String) -> String) {
+        switch self {
+        case .create(var new):
+            new.firstMessage.text = change(new.firstMessage.text)
+            self = .create(new)
+        case .reply(var message):
+            message.text = change(message.text)
+            self = .reply(message)
+        case .note(let text): self = .note(change(text))
+        case .forward(let address, let text, let entry):
+            self = .forward(to: address, text: change(text), entry: entry)
+        case .sendLater(let text, let time, let resolves):
+            self = .sendLater(text: change(text), sendAt: time, resolves: resolves)
+        case .requestInfo(let question): self = .requestInfo(question: change(question))
+        case .resolve(let note, let message):
+            self = .resolve(note: change(note), message: change(message))
+        default: break
+        }
+    }
+
     private var messages: [(field: String, text: String)] {
         switch self {
         case .create(let new): [("message", new.firstMessage.text)]

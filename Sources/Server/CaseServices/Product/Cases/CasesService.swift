@@ -57,7 +57,12 @@ struct CasesService: Sendable {
             context.runTriggers(on: new, keeping: request.chosenValues(by: actor)) { new, _ in
                 var command = context.command(actor, target: nil, action: .create(new))
                 (command.copies, command.attachments) = (copies, files)
-                create(command, for: new.requester, scope, shard, reply)
+                guard command.mayShowArticleImages else {
+                    return create(command, for: new.requester, scope, shard, reply)
+                }
+                attachImages(to: command, shard, reply) {
+                    create($0, for: new.requester, scope, shard, reply)
+                }
             }
         }
     }
@@ -171,6 +176,14 @@ struct CasesService: Sendable {
             command.attachments = try context.files(request.attachments, of: actor, in: shard)
             try action.requireImages(among: command.attachments, by: actor)
             if actor.isVisitor { try context.admitVisitors(&command) }
+            if command.mayShowArticleImages {
+                return attachImages(to: command, shard, reply) { command in
+                    guard case .macro(let macro)? = request.action else {
+                        return finish(command, scope, shard, reply)
+                    }
+                    finish(macro, as: command, scope, shard, reply)
+                }
+            }
             if case .macro(let macro)? = request.action {
                 return finish(macro, as: command, scope, shard, reply)
             }
@@ -178,6 +191,19 @@ struct CasesService: Sendable {
                 return finish(command, scope, shard, reply)
             }
             finish(line: command, of: id, scope, shard, reply)
+        }
+    }
+
+    private func attachImages(
+        to command: CaseCommand,
+        _ shard: GroupRoute<ShardMachine>,
+        _ reply: MessageReply<Receipt>,
+        then send: @escaping @Sendable (CaseCommand) -> Void
+    ) {
+        Task {
+            do {
+                send(try await context.attachingArticleImages(to: command, in: shard))
+            } catch { reply.fail(RPCStatus(error as? WireError ?? .cancelled)) }
         }
     }
 

@@ -25,10 +25,14 @@ struct ArticleService: Sendable {
         read(&router, ArticlesMethods.get, Self.get)
         read(&router, ArticlesMethods.list, Self.list)
         read(&router, ArticlesMethods.versions, Self.versions)
-        context.change(&router, ArticlesMethods.put) { request, _ throws(WireError) in
+        context.change(&router, ArticlesMethods.put) { request, actor throws(WireError) in
             let article = ArticleRecord(try request.requiredItem())
             let command = SystemCommand.put(article, renaming: request.renameFrom)
-            return SystemChange(command: command, answer: ArticleReceipt.init)
+            return SystemChange(
+                command: command,
+                answer: ArticleReceipt.init,
+                prepare: { try await context.keepImages(of: article, by: actor) }
+            )
         }
         context.change(&router, ArticlesMethods.addQuestion) { request, _ throws(WireError) in
             SystemChange(

@@ -1,3 +1,4 @@
+import CaseModel
 import Primitives
 
 /// A file attached to a message.
@@ -22,14 +23,7 @@ package struct MailFile: Equatable, Sendable {
     /// Returns the media type if the file's first bytes show a PDF, or a picture that is safe to
     /// display in a browser. SVG and HTML are excluded because they can run scripts.
     package static func viewableType(of bytes: [UInt8]) -> String? {
-        if bytes.starts(with: [0x89] + "PNG\r\n\u{1A}\n".utf8) { return "image/png" }
-        if bytes.starts(with: [0xFF, 0xD8, 0xFF]) { return "image/jpeg" }
-        if bytes.starts(with: "GIF87a".utf8) || bytes.starts(with: "GIF89a".utf8) {
-            return "image/gif"
-        }
-        if bytes.starts(with: "RIFF".utf8), bytes.dropFirst(8).starts(with: "WEBP".utf8) {
-            return "image/webp"
-        }
+        if let type = ArticleImage.fileType(of: bytes) { return "image/\(type)" }
         if bytes.starts(with: "BM".utf8), bytes.dropFirst(6).starts(with: [0, 0, 0, 0]) {
             return "image/bmp"
         }
