@@ -38,8 +38,9 @@ let base = [
     system("CZlib", pkgConfig: "zlib", apt: "zlib1g-dev"),
     .plugin(name: "EmbedFiles", capability: .buildTool(), path: "Sources/Base/EmbedFiles"),
     library("Sources/Base/BinaryCoding", uses: ["Primitives"]),
-    library("Sources/Base/CommonMark", uses: ["CCmark"]),
+    library("Sources/Base/CommonMark", uses: ["CCmark", "HTMLSyntax"]),
     library("Sources/Base/Curl", uses: ["CCurl"]),
+    library("Sources/Base/HTMLSyntax"),
     library("Sources/Base/Primitives", uses: ["COpenSSL"]),
     library("Sources/Base/Translations", embeds: true),
     library("Sources/Base/WordMatch", uses: ["CStemmer"]),
@@ -121,7 +122,7 @@ let server = [
     library(
         "Sources/Server/Mail",
         uses: [
-            "CCurl", "CGMime", "COpenSSL", "CaseModel", "CommonMark", "Curl", "Primitives",
+            "CCurl", "CGMime", "COpenSSL", "CaseModel", "CommonMark", "Curl", "HTMLSyntax", "Primitives",
             "Translations",
         ]
     ),
@@ -491,7 +492,7 @@ if Context.environment["CASECLUSTER_FAULTS"] == "1" {
 // build. A module is optimised, with its assertions on, only if the tests save more time than the
 // compiler spends: Mail, for one, would cost 90 s and save 55. Debug information costs a fifth of the
 // time, so it needs CASECLUSTER_DEBUG_INFO=1.
-let optimised: Set = ["BinaryCoding", "CommonMark", "DiskSimulator", "Primitives", "WordMatch"]
+let optimised: Set = ["BinaryCoding", "CommonMark", "DiskSimulator", "HTMLSyntax", "Primitives", "WordMatch"]
 for target in package.targets where target.type != .system && target.type != .plugin {
     var flags =
         Context.environment["CASECLUSTER_DEBUG_INFO"] == "1" ? [] : ["-Xfrontend", "-gnone"]

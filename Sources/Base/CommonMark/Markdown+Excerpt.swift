@@ -7,7 +7,7 @@ extension Markdown {
             case .text(let text), .code(let text): line += text
             case .codeBlock(let text): line += text + " "
             case .image(let name, let description): line += Self.placeholder(name, description)
-            case .lineBreak, .close(.paragraph), .close(.heading): line += " "
+            case .lineBreak, .close(.paragraph), .close(.heading), .close(.cell): line += " "
             default: break
             }
         }

@@ -1,20 +1,23 @@
 extension Markdown {
     /// The text without markup: the author's words and line breaks, lists with `-` or
-    /// numbers, and each link's address in brackets after its text.
-    /// `site`, such as `https://help.example`, stands before a link that is only a path.
-    package func plainText(site: String = "") -> String {
+    /// numbers, and each link's address in brackets after its text. A table's row is a line,
+    /// with `|` between its cells.
+    /// `site`, such as `https://help.example`, stands before a link that is only a path, and
+    /// `page`, the article's own address, before one such as `#setup`.
+    package func plainText(site: String = "", page: String = "") -> String {
         if let verbatim { return verbatim }
-        var writer = PlainTextWriter(site: site)
+        var writer = PlainTextWriter(site: site, page: page)
         for token in tokens { writer.write(token) }
         return writer.text
     }
 }
 
-private struct PlainTextWriter {
+struct PlainTextWriter {
     /// A longer text goes on without indentation, which could make it many times as large.
     private static let indentedBytesMax = 512 << 10
 
     let site: String
+    let page: String
     private(set) var text = ""
     /// The start of each line, one part for each open quotation and list item.
     private var indents: [String] = []
@@ -24,8 +27,10 @@ private struct PlainTextWriter {
     /// The marks of the items that have just begun, by their position in `indents`.
     private var bullets: [Int: String] = [:]
     private var linkText = ""
+    /// The cells that the open row has begun. Nil outside a table.
+    private var cells: Int?
 
-    init(site: String) { self.site = site }
+    init(site: String, page: String) { (self.site, self.page) = (site, page) }
 
     mutating func write(_ token: Markdown.Token) {
         switch token {
@@ -41,7 +46,16 @@ private struct PlainTextWriter {
             endBlock()
         case .image(let name, let description):
             write(.text(Markdown.placeholder(name, description)))
-        case .lineBreak: breaks = 1
+        case .articleImage(_, let description):
+            if !description.isEmpty { write(.text("[\(description)]")) }
+        case .anchor: break
+        case .lineBreak: if cells == nil { breaks = 1 } else { write(" ") }
+        case .open(.row): cells = 0
+        case .open(.cell):
+            if cells != 0 { write(" | ") }
+            cells? += 1
+        case .close(.row): (cells, breaks) = (nil, 1)
+        case .close(.table): endBlock()
         case .rule:
             write("---")
             endBlock()
@@ -65,8 +79,8 @@ private struct PlainTextWriter {
             endBlock()
         case .open(.link): linkText = ""
         case .close(.link(let address)):
-            let whole = address.utf8.starts(with: "/".utf8) ? site + address : address
-            guard !["", "http://", "mailto:", "tel:"].contains(where: { $0 + linkText == whole })
+            guard let whole = Links.whole(address, site: site, page: page),
+                !["", "http://", "mailto:", "tel:"].contains(where: { $0 + linkText == whole })
             else {
                 break
             }

@@ -3,6 +3,8 @@
 package struct Markdown: Sendable {
     /// Begins the address of an image that is a file of the message.
     package static let imageScheme = "attachment:"
+    /// Begins the address of an article's image. Its SHA-256 follows, in lowercase hexadecimal.
+    package static let imageFolder = "/help/images/"
 
     enum Element: Equatable {
         case paragraph, quotation, emphasis, strong, strikethrough
@@ -12,6 +14,10 @@ package struct Markdown: Sendable {
         /// `start` is nil for bullets. A tight list has no blank lines between its items.
         case list(start: Int?, isTight: Bool)
         case link(String)
+        case table
+        case row(isHeader: Bool)
+        /// `alignment` is `left`, `center` or `right`.
+        case cell(isHeader: Bool, alignment: String?)
     }
 
     /// A flat list instead of a tree, so that no depth of nesting can overflow the stack.
@@ -22,6 +28,9 @@ package struct Markdown: Sendable {
         case code(String)
         case codeBlock(String)
         case image(name: String, description: String)
+        case articleImage(digest: String, description: String)
+        /// An explicit `{#id}`.
+        case anchor(String)
         case lineBreak, rule
     }
 
@@ -29,10 +38,13 @@ package struct Markdown: Sendable {
     let images: [String]
     /// The message as it was written, if nothing in it is markup.
     let verbatim: String?
+    /// Nil if the text is shown whole. Otherwise some of its markup is shown as text, and this is the
+    /// reason, such as "has more than 10000 table cells".
+    package let exceededLimit: String?
 
     /// Parses an article, which is CommonMark.
     package init(_ text: String) {
-        tokens = TokenReader.tokens(of: ParserInput(text, isMessage: false).bytes, isMessage: false)
+        (tokens, exceededLimit) = TokenReader.read(ParserInput(text, isMessage: false))
         (images, verbatim) = ([], nil)
     }
 
@@ -42,7 +54,7 @@ package struct Markdown: Sendable {
     /// `images` has the names of the message's files in their order, with an empty one for each that
     /// is no picture.
     package init(message text: String, images: [String] = []) {
-        tokens = TokenReader.tokens(of: ParserInput(text, isMessage: true).bytes, isMessage: true)
+        (tokens, exceededLimit) = TokenReader.read(ParserInput(text, isMessage: true))
         self.images = images
         func ink(_ text: String) -> Int { text.utf8.count { $0 > 32 } }
         // An escape or a character reference makes the shown text shorter.

@@ -3,11 +3,12 @@ import Synchronization
 
 /// Runs cmark-gfm, and turns its tree into tokens.
 struct TokenReader {
-    private typealias Node = OpaquePointer?
+    typealias Node = OpaquePointer?
 
     /// Lists and quotations that are nested deeper lose their indentation.
-    private static let depthMax = 8
+    static let depthMax = 8
     /// Further elements are only their text, because one byte of markup can cost 25 of HTML.
+    /// Tables have a limit of their own.
     private static let elementsMax = 10_000
     /// The limit of all link addresses together. One reference can be used thousands of times.
     private static let linkBytesMax = 256 << 10
@@ -25,28 +26,38 @@ struct TokenReader {
     /// The number of the last item in each open list, as written and as shown.
     private var numbers: [(written: Int, shown: Int)] = []
     private var (depth, elements, linkBytes, isInLink) = (0, 0, 0, false)
+    private var exceededLimit: String?
+    /// The alignment of each column of the open table, and the position in it.
+    private var alignments: [String?] = []
+    private var (column, isInHeader, isInCell) = (0, false, false)
 
-    private init(_ source: [UInt8], isMessage: Bool) {
-        self.isMessage = isMessage
-        lines = source.split(separator: 10, omittingEmptySubsequences: false)
+    private init(_ input: ParserInput) {
+        (isMessage, exceededLimit) = (input.isMessage, input.exceededLimit)
+        lines = input.bytes.split(separator: 10, omittingEmptySubsequences: false)
     }
 
-    static func tokens(of source: [UInt8], isMessage: Bool) -> [Markdown.Token] {
+    /// Returns the parser's tree, which the caller must free.
+    static func parse(_ input: ParserInput) -> Node {
         registration
         let parser = cmark_parser_new(CMARK_OPT_STRIKETHROUGH_DOUBLE_TILDE)
         defer { cmark_parser_free(parser) }
-        for name in ["autolink", "strikethrough"] {
+        for name in ["autolink", "strikethrough", "table"] {
             cmark_parser_attach_syntax_extension(parser, cmark_find_syntax_extension(name))
         }
-        source.withUnsafeBytes {
+        input.bytes.withUnsafeBytes {
             cmark_parser_feed(parser, $0.bindMemory(to: CChar.self).baseAddress, $0.count)
         }
         var document: Node = nil
         finishing.withLock { _ in document = cmark_parser_finish(parser) }
+        return document
+    }
+
+    static func read(_ input: ParserInput) -> (tokens: [Markdown.Token], exceededLimit: String?) {
+        let document = parse(input)
         defer { cmark_node_free(document) }
         let walk = cmark_iter_new(document)
         defer { cmark_iter_free(walk) }
-        var reader = TokenReader(source, isMessage: isMessage)
+        var reader = TokenReader(input)
         while case let event = cmark_iter_next(walk), event != CMARK_EVENT_DONE {
             let node = cmark_iter_get_node(walk)
             if event == CMARK_EVENT_EXIT {
@@ -59,10 +70,10 @@ struct TokenReader {
                 reader.enter(node)
             }
         }
-        return reader.tokens
+        return (reader.tokens, reader.exceededLimit)
     }
 
-    private static func isLink(_ node: Node) -> Bool {
+    static func isLink(_ node: Node) -> Bool {
         [CMARK_NODE_LINK, CMARK_NODE_IMAGE].contains(cmark_node_get_type(node))
     }
 
@@ -70,8 +81,9 @@ struct TokenReader {
     private mutating func appendWhole(_ node: Node) -> Bool {
         var text: String { ParserInput.restored(cmark_node_get_literal(node)) }
         switch cmark_node_get_type(node) {
-        case CMARK_NODE_TEXT, CMARK_NODE_HTML_INLINE, CMARK_NODE_HTML_BLOCK:
-            tokens.append(.text(text))
+        case CMARK_NODE_TEXT: append(text: ParserInput.bytes(of: cmark_node_get_literal(node)))
+        case CMARK_NODE_HTML_INLINE where isInCell && text == "<br>": tokens.append(.lineBreak)
+        case CMARK_NODE_HTML_INLINE, CMARK_NODE_HTML_BLOCK: tokens.append(.text(text))
         case CMARK_NODE_CODE: tokens.append(.code(text))
         case CMARK_NODE_CODE_BLOCK:
             // One word after the fence names a language. More are the author's text.
@@ -83,17 +95,46 @@ struct TokenReader {
         case CMARK_NODE_LINK: return appendBareAddress(node)
         case CMARK_NODE_IMAGE:
             let address = ParserInput.restored(cmark_node_get_url(node))
+            if let digest = Links.imageDigest(in: address) {
+                tokens.append(.articleImage(digest: digest, description: Self.words(in: node)))
+                return true
+            }
             guard let name = Links.fileName(in: address) else { return false }
             let description = Self.words(in: node)
-            elements += 1
             tokens.append(
-                elements <= Self.elementsMax
+                takeElement()
                     ? .image(name: name, description: description)
                     : .text(Markdown.placeholder(name, description))
             )
         default: return false
         }
         return true
+    }
+
+    private mutating func append(text: [UInt8]) {
+        if text.contains(ParserInput.excess) {
+            exceededLimit =
+                "has more than \(ParserInput.marksMax) formatting marks without a blank line"
+        }
+        var rest = text[...]
+        while let start = rest.firstIndex(of: ParserInput.anchorStart),
+            let end = rest[start...].firstIndex(of: ParserInput.anchorEnd)
+        {
+            let wordsEnd = rest[..<start].lastIndex { !$0.isBlank }
+            if let wordsEnd { tokens.append(.text(ParserInput.restored(rest[...wordsEnd]))) }
+            if takeElement() { tokens.append(.anchor(ParserInput.restored(rest[(start + 1)..<end]))) }
+            rest = rest[(end + 1)...]
+        }
+        if !rest.isEmpty { tokens.append(.text(ParserInput.restored(rest))) }
+    }
+
+    private mutating func takeElement() -> Bool {
+        elements += 1
+        if elements > Self.elementsMax {
+            exceededLimit =
+                "has more than \(Self.elementsMax) paragraphs, items, links and formatted words"
+        }
+        return elements <= Self.elementsMax
     }
 
     /// The parser leaves escapes in a bare address, and programs write `\_` there.
@@ -128,27 +169,57 @@ struct TokenReader {
     }
 
     private mutating func link(to address: String) -> Markdown.Element? {
-        guard !isInLink, elements < Self.elementsMax, linkBytes < Self.linkBytesMax,
-            let safe = Links.safe(address)
+        guard !isInLink, let safe = Links.safe(address, isMessage: isMessage), takeElement()
         else { return nil }
-        (elements, linkBytes) = (elements + 1, linkBytes + safe.utf8.count)
+        linkBytes += safe.utf8.count
+        guard linkBytes <= Self.linkBytesMax else {
+            exceededLimit = "has links whose addresses exceed \(Self.linkBytesMax >> 10) kB together"
+            return nil
+        }
         return .link(safe)
     }
 
     private mutating func enter(_ node: Node) {
         let type = cmark_node_get_type(node)
         guard !Self.isLink(node) else { return enterLink(node) }
+        if let part = tablePart(node) {
+            tokens.append(.open(part))
+            return ends.append(.close(part))
+        }
         let nests = type == CMARK_NODE_LIST || type == CMARK_NODE_BLOCK_QUOTE
         if nests { depth += 1 }
         let element = element(of: node)
         let isTooDeep = depth > Self.depthMax && (nests || type == CMARK_NODE_ITEM)
-        guard let element, !isTooDeep, elements < Self.elementsMax else {
+        if isTooDeep { exceededLimit = "nests lists and quotations more than \(Self.depthMax) deep" }
+        guard let element, !isTooDeep, takeElement() else {
             let isBlock = type == CMARK_NODE_PARAGRAPH || type == CMARK_NODE_HEADING
             return ends.append(isBlock ? .lineBreak : nil)
         }
-        elements += 1
         tokens.append(.open(element))
         ends.append(.close(element))
+    }
+
+    private mutating func tablePart(_ node: Node) -> Markdown.Element? {
+        guard cmark_node_get_syntax_extension(node) != nil else { return nil }
+        switch String(cString: cmark_node_get_type_string(node)) {
+        case "table":
+            let letters = UnsafeBufferPointer(
+                start: cmark_gfm_extensions_get_table_alignments(node),
+                count: Int(cmark_gfm_extensions_get_table_columns(node))
+            )
+            alignments = letters.map { [108: "left", 99: "center", 114: "right"][$0] }
+            return .table
+        case "table_header", "table_row":
+            (column, isInHeader) = (0, cmark_gfm_extensions_get_table_row_is_header(node) != 0)
+            return .row(isHeader: isInHeader)
+        case "table_cell":
+            defer { column += 1 }
+            isInCell = true
+            // An empty header says nothing to a screen reader.
+            let isHeader = isInHeader && cmark_node_first_child(node) != nil
+            return .cell(isHeader: isHeader, alignment: alignments.dropFirst(column).first ?? nil)
+        default: return nil
+        }
     }
 
     private mutating func enterLink(_ node: Node) {
@@ -170,7 +241,15 @@ struct TokenReader {
         if type == CMARK_NODE_LIST { numbers.removeLast() }
         if type == CMARK_NODE_LIST || type == CMARK_NODE_BLOCK_QUOTE { depth -= 1 }
         guard let end = ends.removeLast() else { return }
-        if case .close(.link) = end { isInLink = false }
+        switch end {
+        case .close(.link): isInLink = false
+        case .close(.cell): isInCell = false
+        case .close(.row(isHeader: true)):
+            // Markdown has no table without a header, so an empty one stands for none.
+            let size = 2 * column + 1
+            if case .open(.row) = tokens[tokens.count - size] { return tokens.removeLast(size) }
+        default: break
+        }
         tokens.append(end)
     }
 

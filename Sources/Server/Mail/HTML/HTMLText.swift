@@ -1,3 +1,4 @@
+import HTMLSyntax
 import Primitives
 
 /// Converts HTML to readable text: paragraphs and lists become lines, quotes get `> `, and links
@@ -9,7 +10,7 @@ struct HTMLText {
     /// Returns the text of `html`. Decrements `tagsLeft` for each tag and stops when it reaches
     /// zero.
     static func plain(_ html: String, tagsLeft: inout Int) -> String {
-        var converter = HTMLText(Array(html.utf8), tagsLeft)
+        var converter = HTMLText(html, tagsLeft)
         converter.run()
         tagsLeft = converter.tagsLeft
         return GraphemeClusters.shortened(String(decoding: converter.output, as: UTF8.self))
@@ -18,10 +19,9 @@ struct HTMLText {
     /// Feeds a document to `cleaner`. `tagsLeft` is as for `plain`.
     static func feed(_ html: String, to cleaner: CleanHTML, tagsLeft: inout Int) {
         guard WorkBudget.pay(.scannedByte, times: html.utf8.count) else { return }
-        var reader = HTMLText(Array(html.utf8), tagsLeft)
-        reader.cleaner = cleaner
-        reader.run()
-        tagsLeft = reader.tagsLeft
+        var converter = HTMLText(html, tagsLeft, cleaner: cleaner)
+        converter.run()
+        tagsLeft = converter.tagsLeft
     }
 
     /// The number of leading bytes of an HTML page or email body to search for a charset
@@ -40,10 +40,9 @@ struct HTMLText {
         }
     }
 
-    private let source: [UInt8]
-    private var position = 0
+    private var reader: HTMLReader
     /// If set, the parser passes all text and tags to this sanitizer, and `output` stays empty.
-    private var cleaner: CleanHTML?
+    private let cleaner: CleanHTML?
     private var tagsLeft: Int
     private var output: [UInt8] = []
     private var pendingLines = 0
@@ -51,11 +50,6 @@ struct HTMLText {
     private var quoteDepth = 0
     private var preformattedDepth = 0
     private var link: (target: String, start: Int)?
-    /// End markers that a search has failed to find. Later searches for them would fail too, so
-    /// they are skipped.
-    private var hopeless: Set<String> = []
-    /// The index up to which a search for a tag's end has failed. See `endOfTag`.
-    private var endOfBrokenTag = 0
 
     /// The attributes that are read. Any other is skipped without being copied.
     private static let attributeNames: Set = [
@@ -63,107 +57,44 @@ struct HTMLText {
         "colspan", "rowspan", "start",
     ]
 
-    private init(_ source: [UInt8], _ tagsLeft: Int) {
-        self.source = source
+    private init(_ html: String, _ tagsLeft: Int, cleaner: CleanHTML? = nil) {
+        let tagPrice = cleaner == nil ? 1 : 3
+        reader = HTMLReader(html) { step in
+            switch step {
+            case .tag: WorkBudget.pay(.tag, times: tagPrice)
+            case .attribute: WorkBudget.pay(.splitByte)
+            case .reference: WorkBudget.pay(.splitByte, times: 2)
+            }
+        }
         self.tagsLeft = tagsLeft
-        output.reserveCapacity(min(source.count, IntakeLimits.textBytesMax))
+        self.cleaner = cleaner
+        output.reserveCapacity(min(html.utf8.count, IntakeLimits.textBytesMax))
     }
 
     private mutating func run() {
-        while position < source.count, tagsLeft > 0, output.count <= IntakeLimits.textBytesMax {
-            switch source[position] {
-            case UInt8(ascii: "<"):
-                markup()
-            case UInt8(ascii: "&"):
-                guard WorkBudget.pay(.splitByte, times: 2) else { return }
-                if let (text, end) = HTMLEntities.reference(in: source, at: position) {
-                    for scalar in text.unicodeScalars { emit(scalar) }
-                    position = end
-                } else {
-                    emit(source[position])
-                    position += 1
+        while tagsLeft > 0, output.count <= IntakeLimits.textBytesMax, let token = reader.next() {
+            switch token {
+            case .text(var bytes):
+                while output.count <= IntakeLimits.textBytesMax, let byte = bytes.popFirst() {
+                    let isSpace = byte == 0xC2 && cleaner != nil && bytes.first == 0xA0
+                    if isSpace { bytes.removeFirst() }
+                    emit(isSpace ? UInt8(ascii: " ") : byte)
                 }
-            case 0xC2 where cleaner != nil && source[position...].starts(with: [0xC2, 0xA0]):
-                emit(UInt8(ascii: " "))
-                position += 2
-            default:
-                emit(source[position])
-                position += 1
+            case .reference(let text): for scalar in text.unicodeScalars { emit(scalar) }
+            case .start(let name, let tag): element(name, tag, isClosing: false)
+            case .end(let name): element(name, [], isClosing: true)
+            case .styleSheet(let sheet): cleaner?.styleSheet(sheet)
             }
         }
+        if WorkBudget.isSpent { tagsLeft = 0 }
         closeLink()
     }
 
     // MARK: Markup
 
-    private mutating func markup() {
-        let rest = source[position...]
-        if rest.starts(with: "<!--".utf8) {
-            if skip(past: "-->", from: position + 4) { return }
-            // The comment is never closed. Drop only `<!--` and show the text after it.
-            position += 4
-            return
-        }
-        guard let next = rest.dropFirst().first,
-            ASCII.isLetter(next) || "/!?".utf8.contains(next)
-        else {
-            emit(source[position])
-            position += 1
-            return
-        }
-        guard let end = endOfTag() else {
-            emit(source[position])
-            position += 1
-            return
-        }
-        let tag = source[(position + 1)..<end]
-        position = end + 1
-        tagsLeft = WorkBudget.pay(.tag, times: cleaner == nil ? 1 : 3) ? tagsLeft - 1 : 0
-        let isClosing = tag.first == UInt8(ascii: "/")
-        let name = tag.dropFirst(isClosing ? 1 : 0).prefix {
-            ASCII.isLetter($0) || ASCII.isDigit($0)
-        }
-        element(ASCII.lowercased(String(decoding: name, as: UTF8.self)), tag, isClosing: isClosing)
-    }
-
-    /// Returns the index of the `>` that closes the tag at `position`. A `>` inside properly closed
-    /// quotes is ignored.
-    ///
-    /// A search that fails may have passed many `<` inside quotes. A search from one of those
-    /// ignores quotes and stops at the next `<`, so no byte is scanned more than three times.
-    private mutating func endOfTag() -> Int? {
-        let readsQuotes = position >= endOfBrokenTag
-        var quote: UInt8?
-        var firstBracket: Int?
-        var index = position + 1
-        while index < source.count {
-            let byte = source[index]
-            if let open = quote {
-                if byte == open { quote = nil }
-                if byte == UInt8(ascii: ">"), firstBracket == nil { firstBracket = index }
-                // If a quoted attribute value runs into the next tag, assume that its closing quote
-                // is missing.
-                if byte == UInt8(ascii: "<"), firstBracket != nil { return firstBracket }
-            } else if byte == UInt8(ascii: ">") {
-                return index
-            } else if byte == UInt8(ascii: "<") {
-                endOfBrokenTag = max(endOfBrokenTag, index)
-                return nil
-            } else if readsQuotes, byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "'") {
-                if source[index - 1] == UInt8(ascii: "=") || ASCII.isBlank(source[index - 1]) {
-                    quote = byte
-                }
-            }
-            index += 1
-        }
-        if firstBracket == nil { endOfBrokenTag = index }
-        return firstBracket
-    }
-
     private mutating func element(_ name: String, _ tag: ArraySlice<UInt8>, isClosing: Bool) {
+        tagsLeft -= 1
         switch name {
-        case "script", "style", "title", "template":
-            if !isClosing { skipElement(name) }
         case _ where cleaner != nil:
             if isClosing {
                 cleaner?.end(name)
@@ -204,78 +135,11 @@ struct HTMLText {
         }
     }
 
-    private mutating func skipElement(_ name: String) {
-        let start = position
-        if skip(past: "</\(name)", from: position) {
-            if name == "style" { cleaner?.styleSheet(source[start..<position]) }
-            _ = skip(past: ">", from: position)
-        }
-    }
-
-    /// Advances past the next `mark`, which must be lowercase. Returns false without advancing if
-    /// there is none.
-    private mutating func skip(past mark: String, from start: Int) -> Bool {
-        guard !hopeless.contains(mark) else { return false }
-        let pattern = Array(mark.utf8)
-        var index = start
-        while index + pattern.count <= source.count {
-            if source[index] == pattern[0],
-                pattern.indices.allSatisfy({ ASCII.lowercased(source[index + $0]) == pattern[$0] })
-            {
-                position = index + pattern.count
-                return true
-            }
-            index += 1
-        }
-        hopeless.insert(mark)
-        return false
-    }
-
-    /// Reads a tag's attributes in one pass. As in browsers, the first of a name counts.
     private func attributes(of tag: ArraySlice<UInt8>) -> [String: String] {
-        var found: [String: String] = [:]
-        var rest = tag.drop { !ASCII.isBlank($0) }.drop(while: ASCII.isBlank)
-        while !rest.isEmpty, WorkBudget.pay(.splitByte) {
-            let name = rest.prefix { !ASCII.isBlank($0) && $0 != UInt8(ascii: "=") }
-            rest = rest[name.endIndex...].drop(while: ASCII.isBlank)
-            guard rest.first == UInt8(ascii: "=") else { continue }
-            var value = rest.dropFirst().drop(while: ASCII.isBlank)
-            if let quote = value.first, quote == UInt8(ascii: "\"") || quote == UInt8(ascii: "'") {
-                value = value.dropFirst().prefix { $0 != quote }
-            } else {
-                value = value.prefix { !ASCII.isBlank($0) }
-            }
-            rest = rest[value.endIndex...].dropFirst().drop(while: ASCII.isBlank)
-            let key = String(decoding: name.prefix(8).map(ASCII.lowercased), as: UTF8.self)
-            guard Self.attributeNames.contains(key), found[key] == nil else { continue }
-            // The longest URL may be written with character references.
-            found[key] = unescaped(Array(value.prefix(4 * IntakeLimits.urlBytesMax)))
-        }
-        return found
-    }
-
-    private func unescaped(_ bytes: [UInt8]) -> String {
-        guard bytes.contains(UInt8(ascii: "&")) else {
-            return GraphemeClusters.shortened(String(decoding: bytes, as: UTF8.self))
-        }
-        var text = String.UnicodeScalarView()
-        var run: [UInt8] = []
-        var index = 0
-        while index < bytes.count {
-            if bytes[index] == UInt8(ascii: "&"), WorkBudget.pay(.splitByte, times: 2),
-                let (piece, end) = HTMLEntities.reference(in: bytes, at: index, isAttribute: true)
-            {
-                text.append(contentsOf: String(decoding: run, as: UTF8.self).unicodeScalars)
-                run = []
-                text.append(contentsOf: piece.unicodeScalars)
-                index = end
-            } else {
-                run.append(bytes[index])
-                index += 1
-            }
-        }
-        text.append(contentsOf: String(decoding: run, as: UTF8.self).unicodeScalars)
-        return GraphemeClusters.shortened(String(text))
+        // The longest URL may be written with character references.
+        let bytesMax = 4 * IntakeLimits.urlBytesMax
+        return reader.attributes(of: tag, named: Self.attributeNames, bytesMax: bytesMax)
+            .mapValues { GraphemeClusters.shortened($0) }
     }
 
     // MARK: Links

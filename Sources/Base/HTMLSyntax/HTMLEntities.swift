@@ -46,7 +46,7 @@ enum HTMLEntities {
         assert(bytes[start] == UInt8(ascii: "&"))
         let body = bytes[(start + 1)...].prefix(34)
         if body.first == UInt8(ascii: "#") { return numeric(body.dropFirst()) }
-        let word = body.prefix { ASCII.isLetter($0) || ASCII.isDigit($0) }
+        let word = body.prefix { $0.isLetter || $0.isDigit }
         guard !word.isEmpty else { return nil }
         let name = Substring(decoding: word, as: UTF8.self)
         let isClosed = word.endIndex < bytes.count && bytes[word.endIndex] == UInt8(ascii: ";")
@@ -62,11 +62,11 @@ enum HTMLEntities {
     }
 
     private static func numeric(_ body: ArraySlice<UInt8>) -> (text: String, end: Int)? {
-        let isHexadecimal = body.first.map(ASCII.lowercased) == UInt8(ascii: "x")
+        let isHexadecimal = body.first.map(\.lowercased) == UInt8(ascii: "x")
         let digits = body.dropFirst(isHexadecimal ? 1 : 0).prefix {
-            ASCII.isDigit($0)
+            $0.isDigit
                 || isHexadecimal
-                    && (UInt8(ascii: "a")...UInt8(ascii: "f")).contains(ASCII.lowercased($0))
+                    && (UInt8(ascii: "a")...UInt8(ascii: "f")).contains($0.lowercased)
         }
         guard !digits.isEmpty else { return nil }
         let number = String(decoding: digits, as: UTF8.self)
