@@ -97,8 +97,7 @@ import Testing
             try await eva.visit("/new-article")
             eva.see(["Save"], in: "main header button")
             eva.see(1, of: "datalist option[value='Billing']")
-            let forged = ["title": "Mine", "text": "Free lamps.", "publish": "on"]
-            check(try await eva.post("/new-article", forged) >= 400)
+            check(try await eva.post("/new-article", ["title": "Mine", "publish": "on"]) >= 400)
 
             try await sam.visit("/articles/fees/edit")
             try await sam.press("Publish", ["text": "None.", "position": "first"])
