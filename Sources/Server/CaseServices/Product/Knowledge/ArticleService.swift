@@ -31,7 +31,13 @@ struct ArticleService: Sendable {
             return SystemChange(
                 command: command,
                 answer: ArticleReceipt.init,
-                prepare: { try await context.keepImages(of: article, by: actor) }
+                prepare: {
+                    // The system group refuses all others, whose texts must not reach the parser.
+                    if actor.role.isStaff || context.isAdmin(actor) {
+                        try await Self.checkLimits(of: article.text)
+                    }
+                    try await context.keepImages(of: article, by: actor)
+                }
             )
         }
         context.change(&router, ArticlesMethods.addQuestion) { request, _ throws(WireError) in
@@ -48,9 +54,9 @@ struct ArticleService: Sendable {
         }
     }
 
-    /// Refuses a text that the help center could not show whole. Call it only for staff: the parser
-    /// is slow on some hostile input.
-    static func checkLimits(of text: String) async throws {
+    /// Refuses a text that the help center could not show whole. The parser is slow on some hostile
+    /// input, so it runs off the event loop.
+    private static func checkLimits(of text: String) async throws {
         let reason = try await NIOThreadPool.singleton.runIfActive { Markdown(text).exceededLimit }
         if let reason { throw WireError.invalid("article.text", reason) }
     }
