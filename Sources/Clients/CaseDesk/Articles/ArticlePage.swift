@@ -44,7 +44,7 @@ struct ArticlePage {
     /// Renders an article's text.
     static func body(_ text: String, _ language: String, _ t: Language) -> HTML {
         guard !text.isEmpty else { return #"<p class="prose soft">\#(t("No text yet"))</p>"# }
-        let markup = HTML(stringLiteral: Markdown(text).html(topHeading: 2, opensNewTab: true))
+        let markup = HTML(stringLiteral: Markdown(text).html(opensNewTab: true, hasAnchors: true))
         return #"<div class="prose" lang="\#(language)" translate="no">\#(markup)</div>"#
     }
 
