@@ -9,18 +9,20 @@ from cluster import until
 from shop import Sam
 
 RETURNS = "Send it back within **30 days**.\n\n# Before you begin\n\n1. The receipt\n2. [A label](https://post.example/label)"
+RETURNS += f"\n\n# Fees\n\n> Ask [us](/help).\n\n{'|Lampshade' * 9}|\n{'|-' * 9}|\n{'|10' * 9}|\n\n# Codes\n\n```\n{'return ' * 40}\n```"
 
 
 def test_the_help_center_is_accessible_and_the_form_suggests_while_one_types(node, browser, pictures):
     sam = Sam(node)
     node.ctl("widget", "add", "shop")
     node.ctl("article", "add", "faktura", "--title", "Betala fakturan", "--text", "Betala inom tio dagar.", "--written-in", "sv", "--public")
-    node.ctl("article", "add", "returns", "--title", "Return a lamp", "--text", RETURNS, "--written-in", "en", "--public")
-    page = browser.new_context(locale="sv").new_page()
+    node.ctl("article", "add", "returns", "--title", "Return a lamp", "--text", RETURNS, "--written-in", "en", "--public", "--category", "Orders / Returns")
+    page = browser.new_context(locale="sv", viewport={"width": 360, "height": 680}).new_page()
     until("the search knows the articles", lambda: "/help/returns" in page.goto(f"{node.address}/help?q=return+a+lamp").text())
-    for name, path in ("list", "/help"), ("search", "/help?q=lamp"), ("article", "/help/returns"):
+    for name, path in ("list", "/help"), ("search", "/help?q=lamp"), ("category", "/help/categories/orders"), ("article", "/help/returns"):
         page.goto(node.address + path)
         assert not Axe().run(page).response["violations"], path
+        assert page.evaluate("document.documentElement.scrollWidth") <= 360, path
         pictures(types.SimpleNamespace(page=page), f"help-{name}")
 
     page.goto(f"{node.address}/form/shop")
