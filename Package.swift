@@ -90,7 +90,7 @@ let cluster = [
 let cases = [
     library("Sources/Cases/CaseAPI", uses: ["Primitives"]),
     library("Sources/Cases/CaseJSON", uses: ["CJansson", "CaseAPI", "Primitives"]),
-    library("Sources/Cases/CaseLabels", uses: ["CaseAPI", "Translations"]),
+    library("Sources/Cases/CaseLabels", uses: ["CaseAPI", "CommonMark", "Translations"]),
     library("Sources/Cases/CaseKnowledge", uses: ["Primitives"]),
     library("Sources/Cases/CaseModel", uses: ["BinaryCoding", "CaseAPI", "Primitives"]),
     library(

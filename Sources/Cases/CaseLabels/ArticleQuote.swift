@@ -1,4 +1,5 @@
 import CaseAPI
+import CommonMark
 import Translations
 
 /// The words with which a person's reply quotes the knowledge base.
@@ -15,11 +16,18 @@ package struct ArticleQuote: Sendable {
         language = value("language")
     }
 
-    /// Returns the article in Markdown. A public article ends with its link.
+    /// Returns the article in Markdown. A public article ends with its link. Images keep their
+    /// paths, for which the node attaches the files.
     package func text(of article: Article) -> String {
         let t = Language.named(article.language) ?? Language.named(language) ?? .english
-        // A path leads nowhere in an email.
-        let text = article.text.replacing(/\]\(\/(?!\/)/) { _ in "](\(site)/" }
+        let page = article.public ? HelpLink.path(of: article.slug) : "/articles/\(article.slug)"
+        // A path or an anchor leads nowhere in an email.
+        let text = Markdown.rewriting(article.text) { link -> String? in
+            let address = link.address
+            if link.isImage, ArticleImage.digest(ofPath: address) != nil { return nil }
+            if address.hasPrefix("#") { return site + page + address }
+            return address.hasPrefix("/") && !address.hasPrefix("//") ? site + address : nil
+        }
         let link = article.public ? HelpLink.url(of: article.slug, at: site) : nil
         return (text.isEmpty ? article.title.escapedAsMarkdown : text)
             + (link.map { "\n\n" + t("Read more: \($0)") } ?? "")

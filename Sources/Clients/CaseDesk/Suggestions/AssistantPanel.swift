@@ -15,12 +15,14 @@ struct AssistantPanel {
 
     /// An article to read. `quote` is the text for the composer.
     func article(_ article: Article, quote: String, in caseID: CaseID) -> HTML {
+        // An article has markup that a message lacks. The editor writes it in a message's way.
+        let insertion: HTML = #"data-insert data-html="\#(Markdown(quote).html())""#
         let button: HTML =
             article.public
             ? """
-            <button \(inserting(quote)) data-use="\(ArticleFields.words(for: article))" data-key="I">\(t("Insert"))\
+            <button \(insertion) data-use="\(ArticleFields.words(for: article))" data-key="I">\(t("Insert"))\
             <kbd aria-hidden="true">I</kbd></button>
-            """ : noteButton(quote)
+            """ : noteButton(inserts: insertion)
         let warning: HTML? =
             article.public
             ? nil
@@ -49,8 +51,10 @@ struct AssistantPanel {
         "data-insert \(RichText.attribute(for: markdown))"
     }
 
-    func noteButton(_ text: String) -> HTML {
-        #"<button \#(inserting(text)) data-tab="note" data-command>\#(t("Insert as internal note"))</button>"#
+    func noteButton(_ text: String) -> HTML { noteButton(inserts: inserting(text)) }
+
+    private func noteButton(inserts: HTML) -> HTML {
+        #"<button \#(inserts) data-tab="note" data-command>\#(t("Insert as internal note"))</button>"#
     }
 
     var closeButton: HTML {
