@@ -1,6 +1,12 @@
 """The articles' editor."""
 
+import base64
+import hashlib
+
 from playwright.sync_api import expect
+
+from cluster import until
+from stage import PIXEL, paste
 
 # Most of this has no button.
 TEXT = "## Lamps\n\n### Red\n\n> Mind the `fuse`\n\n```\nreset  --all\n```\n\n3. One\n   - ~~Two~~\n\n___\n\n| a | b |\n|---|---|\n\nWait."
@@ -21,3 +27,37 @@ def test_the_editor_damages_nothing_and_keeps_a_text_that_a_colleague_has_overta
     page.locator("main button.primary").click()
     eva.see("Version 3", ".versions")
     assert node.ctl("article", "show", "lamp")[0]["text"] == f"{TEXT}\n\n## Then\n\n- Change the **fuse**."
+
+
+def test_an_image_goes_from_the_editor_into_an_article_and_from_there_into_a_reply(floor, pictures):
+    eva, node, page = floor.eva, floor.node, floor.eva.page
+    pixel = base64.b64decode(PIXEL)
+    path = f"/help/images/{hashlib.sha256(pixel).hexdigest()}"
+    page.goto(f"{node.address}/new-article")
+    page.get_by_label("Title").fill("The red lamp")
+    editor = page.get_by_role("textbox", name="Text", exact=True)
+    editor.click()
+    paste(page, picture=True)
+    expect(editor.locator("img")).to_have_js_property("naturalWidth", 1)
+    paste(page, f'<p>Then <img alt="this" src="data:image/png;base64,{PIXEL}"></p>', "Then")
+    expect(editor.locator("img")).to_have_count(2)
+    with page.expect_file_chooser() as dialog:
+        page.get_by_role("button", name="Insert image").click()
+    dialog.value.set_files([{"name": "the-fuse.png", "mimeType": "image/png", "buffer": pixel}, {"name": "a.png", "mimeType": "image/png", "buffer": b"<svg/>"}])
+    eva.see("An image must be a PNG", "rich-text")
+    pictures(eva, "article-editor-images")
+    page.get_by_role("button", name="Save", exact=True).click()
+    expect(page.locator("main .prose img")).to_have_count(3)
+    text = node.ctl("article", "show", "the-red-lamp")[0]["text"]
+    assert f"![this]({path})" in text and f"![the fuse]({path})" in text
+
+    node.ctl("article", "set", "the-red-lamp", "--public", "--question", "Why is the lamp red?")
+    case, _ = floor.mail("Red lamp", text="Why is the lamp red?")
+    node.ctl("case", "assign-to-me", case, token=floor.tokens["eva"])
+    until("the article is matched", lambda: "the-red-lamp" in str(node.ctl("assistant", "suggest", "Why is the lamp red?")))
+    page.goto(f"{node.address}/desk/mine/{case}")
+    page.locator("#take-the-red-lamp").click()
+    expect(page.locator("#composer [role=textbox] img")).to_have_count(3)
+    eva.send("Send and keep open")
+    expect(page.locator("#log img[alt=this]")).to_have_js_property("naturalWidth", 1)
+    assert "/help/images/" not in str(node.ctl("case", "history", case, token=floor.tokens["eva"]))

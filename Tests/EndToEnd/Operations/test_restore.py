@@ -8,12 +8,13 @@ import shutil
 import signal
 import threading
 import time
+import urllib.request
 
 import grpc
 import pytest
 
 from bucket import bucket, s3_put
-from cluster import NODES, until
+from cluster import DESK, NODES, until
 from mailsystem import PASSWORD, SERVERS, letter
 
 WRITERS = 64
@@ -61,6 +62,12 @@ def connect(cluster, protocol):
     return call
 
 
+def image_at(cluster, node, path):
+    """An article's image as a stranger gets it, or None."""
+    with contextlib.suppress(OSError), urllib.request.urlopen(f"http://{cluster.address(node, DESK)}{path}", timeout=30) as response:
+        return response.read()
+
+
 def stamp(seconds):
     return datetime.datetime.fromtimestamp(seconds, datetime.UTC).strftime("%FT%TZ")
 
@@ -96,6 +103,10 @@ def test_a_named_second_is_restored_after_all_disks_are_lost(place, post, cluste
     cluster.ctl("admin", "mailbox", "add", "help@example.com", "--queue", "mail", *SERVERS,
                 "--password-file", "-", text=PASSWORD)
     (cluster.work / "file").write_bytes(os.urandom(2_500_000))
+    image = b"GIF89a" + os.urandom(1_500_000)
+    (cluster.work / "image").write_bytes(image)
+    image_path = cluster.ctl("sara", "article", "add-image", "image")[0]["path"]
+    cluster.ctl("sara", "article", "add", "lamp", "--public", "--text", f"![The lamp]({image_path})")
     with_file, private = create(cluster, "--attach", "file"), letter("Private", "Forget this.", "ben")
     post.send(private)
     post.take("ben")
@@ -118,6 +129,7 @@ def test_a_named_second_is_restored_after_all_disks_are_lost(place, post, cluste
         await_cases(cases * 2 // 3)
         leader = cluster.ctl("admin", "cluster", "status")[0]["coordinator"]
         cluster.stop(leader, signal.SIGKILL)
+        until("the other nodes serve the image", lambda: all(image_at(cluster, node, image_path) == image for node in NODES if node != leader))
         cluster.start([leader], *options)
         await_cases(cases)
 
@@ -177,6 +189,7 @@ def test_a_named_second_is_restored_after_all_disks_are_lost(place, post, cluste
     cluster.refuses("not-found", "sara", "customer", "show", "gone@example.com")
     chunks = [call("GetAttachment", case_id=with_file, entry=1, attachment=1, chunk=chunk).content for chunk in range(3)]
     assert b"".join(chunks) == (cluster.work / "file").read_bytes()
+    until("the restored nodes serve the image", lambda: all(image_at(cluster, node, image_path) == image for node in NODES))
     print(f"all {len(before)} acknowledged before it have their chain; none of the {len(after)} sent after it is there", flush=True)
 
     cluster.ctl("admin", "settings", "set", "email-rate", "0")
