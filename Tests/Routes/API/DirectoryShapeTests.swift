@@ -192,8 +192,8 @@ import Testing
             ),
             (
                 "Triggers/Put",
-                ["trigger": ["name": "t", "words": ["a"], "acknowledgement": "zz"]],
-                "trigger.acknowledgement", "saved reply"
+                ["trigger": ["name": "t", "words": ["a"], "saved_reply": "zz"]],
+                "trigger.saved_reply", "saved reply"
             ),
         ]
         try await withNode { node in
@@ -237,7 +237,7 @@ import Testing
             let (admin, client) = (try await node.signIn("admin"), node.admin)
             try await node.ctl("webhook add a --url https://192.0.2.1/ --paused")
             try await node.ctl("saved-reply set a Thanks")
-            try await client.triggers.put(Trigger(name: "t", words: ["lamp"], acknowledgement: "a"))
+            try await client.triggers.put(Trigger(name: "t", words: ["lamp"], savedReply: "a"))
             let secret = try await client.webhooks.secret(of: "a")
             for section in ["webhooks", "saved-replies"] {
                 try await admin.visit("/settings/\(section)?name=a")
@@ -251,7 +251,7 @@ import Testing
             check(try await client.webhooks.list().map(\.name), is: ["c"])
             check(try await client.webhooks.secret(of: "c"), is: secret)
             check(try await client.directory.savedReplies().map(\.text), is: ["Thanks"])
-            check(try await Trigger.named("u", on: client)?.acknowledgement, is: "c")
+            check(try await Trigger.named("u", on: client)?.savedReply, is: "c")
         }
     }
 

@@ -1231,9 +1231,9 @@ extension Trigger {
         try LimitCheck.sizes(self.tags, "tags", max: 256) { $0.utf8.count }
         try LimitCheck.items(self.notTags.count, "not_tags", max: 100)
         try LimitCheck.sizes(self.notTags, "not_tags", max: 256) { $0.utf8.count }
-        try LimitCheck.items(self.fieldValues.count, "field_values", max: 100)
+        try LimitCheck.items(self.fieldValues.count, "field_values", max: 10)
         try LimitCheck.pairs(self.fieldValues, "field_values") { $0.name }
-        try LimitCheck.items(self.notFieldValues.count, "not_field_values", max: 100)
+        try LimitCheck.items(self.notFieldValues.count, "not_field_values", max: 10)
         try LimitCheck.pairs(self.notFieldValues, "not_field_values") { $0.name }
         try LimitCheck.items(self.notCompanies.count, "not_companies", max: 100)
         try LimitCheck.sizes(self.notCompanies, "not_companies", max: 256) { $0.utf8.count }

@@ -36,7 +36,7 @@ public enum TriggerWhen: UInt8, ProtoEnumeration {
 }
 
 /// A value of a case whose change can run a trigger.
-public enum TriggerChange: UInt8, ProtoEnumeration {
+public enum ChangedValue: UInt8, ProtoEnumeration {
     public typealias RawValue = UInt8
 
     /// The status.
@@ -47,7 +47,8 @@ public enum TriggerChange: UInt8, ProtoEnumeration {
     case assignee = 3
     /// The priority.
     case priority = 4
-    /// A tag is added or removed. If the conditions name tags, it must be one of those.
+    /// A tag is added or removed. If the conditions name tags, one of `tags` must be added, or one of
+    /// `not_tags` removed.
     case tags = 5
     /// A custom field. If the conditions name fields, it must be one of those.
     case fields = 6
@@ -65,9 +66,9 @@ public enum TriggerChange: UInt8, ProtoEnumeration {
 }
 
 /// A rule that acts at the moment `when`, if all of its conditions hold. A condition that is a list
-/// holds if one item does, and one that begins with `not_` if none does. Of several triggers that set
-/// the same value, the first wins. Comparisons of addresses, words, tags, companies and fields' values
-/// ignore case. No trigger resolves or closes a case.
+/// holds if one item does, and one that begins with `not_` if none does. Only tags can have both. Of
+/// several triggers that set the same value, the first wins. Comparisons of addresses, words, tags,
+/// companies and fields' values ignore case. No trigger resolves or closes a case.
 public struct Trigger: Hashable, Sendable, ProtoMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var name: String
@@ -75,7 +76,7 @@ public struct Trigger: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var disabled: Bool
         internal var id: UInt64
         internal var when: TriggerWhen?
-        internal var changes: [TriggerChange]
+        internal var changes: [ChangedValue]
         internal var hours: UInt32
         internal var businessHours: Bool
         internal var includeDue: Bool
@@ -123,7 +124,7 @@ public struct Trigger: Hashable, Sendable, ProtoMessage, CustomReflectable {
             disabled: Bool = false,
             id: UInt64 = 0,
             when: TriggerWhen? = nil,
-            changes: [TriggerChange] = [],
+            changes: [ChangedValue] = [],
             hours: UInt32 = 0,
             businessHours: Bool = false,
             includeDue: Bool = false,
@@ -391,7 +392,7 @@ public struct Trigger: Hashable, Sendable, ProtoMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.when }
     }
     /// For `updated`, which requires it: the values of which one must have changed.
-    public var changes: [TriggerChange] {
+    public var changes: [ChangedValue] {
         get { box.value.changes }
         _modify { Box.makeUnique(&box); yield &box.value.changes }
     }
@@ -514,13 +515,13 @@ public struct Trigger: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.notTags }
         _modify { Box.makeUnique(&box); yield &box.value.notTags }
     }
-    /// Condition: each custom field named here has one of the values given for it. An empty value stands
-    /// for a field that is not set.
+    /// Condition: each of these custom fields has its value. An empty value stands for a field that is
+    /// not set.
     public var fieldValues: [NamedValue] {
         get { box.value.fieldValues }
         _modify { Box.makeUnique(&box); yield &box.value.fieldValues }
     }
-    /// Condition: no custom field has a value given for it here. With an empty value, it must be set.
+    /// Condition: none of these custom fields has its value. With an empty value, the field must be set.
     public var notFieldValues: [NamedValue] {
         get { box.value.notFieldValues }
         _modify { Box.makeUnique(&box); yield &box.value.notFieldValues }
@@ -613,7 +614,7 @@ public struct Trigger: Hashable, Sendable, ProtoMessage, CustomReflectable {
         disabled: Bool = false,
         id: UInt64 = 0,
         when: TriggerWhen? = nil,
-        changes: [TriggerChange] = [],
+        changes: [ChangedValue] = [],
         hours: UInt32 = 0,
         businessHours: Bool = false,
         includeDue: Bool = false,

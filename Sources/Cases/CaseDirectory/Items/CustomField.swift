@@ -36,7 +36,7 @@ extension CustomField: DirectoryItem {
     }
 
     package func referrer(in state: SystemState) -> String? {
-        state.trigger { $0.fields.contains { $0.name.hasSameBytes(as: name) } }
+        state.trigger { $0.names(field: name) }
     }
 
     private func validateName() throws(SystemRefusal) {

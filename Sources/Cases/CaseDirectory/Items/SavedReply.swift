@@ -11,15 +11,11 @@ extension SavedReply: RenamableItem {
     )
 
     package func referrer(in state: SystemState) -> String? {
-        state.trigger { $0.acknowledgement.hasSameBytes(as: name) }
+        state.trigger { $0.savedReply.hasSameBytes(as: name) }
     }
 
     package func references(renamedTo newName: String, in state: SystemState) -> [SystemRecord] {
-        state.triggerTable.sorted(where: { $0.acknowledgement.hasSameBytes(as: name) }).map {
-            var trigger = $0
-            trigger.acknowledgement = newName
-            return trigger.record
-        }
+        state.triggerRows(with: \.savedReply, name, renamedTo: newName)
     }
 
     package mutating func validate(in state: SystemState) throws(SystemRefusal) {

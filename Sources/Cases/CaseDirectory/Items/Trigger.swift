@@ -16,6 +16,7 @@ extension Trigger: RenamableItem {
     static let spamFilter = Trigger(
         name: "Spam filter",
         position: 1,
+        when: .created,
         header: "X-Spam-Flag",
         headerValue: "YES",
         trash: true
@@ -25,93 +26,38 @@ extension Trigger: RenamableItem {
 
     package mutating func validate(in state: SystemState) throws(SystemRefusal) {
         try Self.checkText(name, field: "trigger.name")
-        try validateConditions()
+        try validateConditions(in: state)
         try validateActions(in: state)
+        let known = state.item(Self.self, named: name)
+        id = known?.id ?? 0
+        if id == 0, runsOn == .timeInStatus { id = state.meta.directoryVersion + 1 }
+        activeSince = state.meta.now
+        if let known, known.conditions == conditions, !known.disabled || disabled {
+            activeSince = known.activeSince
+        }
+        if includeDue || runsOn == .created { activeSince = .zero }
+        includeDue = false
         try Validation.size(encodedBytes, max: Self.bytesMax, field: "trigger")
     }
 
-    /// Checks the conditions, and puts them into canonical form.
-    package mutating func validateConditions() throws(SystemRefusal) {
-        from = try Self.parties(from, field: "trigger.from")
-        to = try Self.parties(to, field: "trigger.to")
-        channels = CaseChannel.allCases.filter(channels.contains)
-        for (field, texts) in [("trigger.words", words), ("trigger.companies", companies)] {
-            for text in texts { try Self.checkText(text, field: field) }
-        }
-        guard header.utf8.allSatisfy({ (0x21...0x7E).contains($0) && $0 != 0x3A }) else {
-            throw .invalid(field: "trigger.header", reason: "takes a name such as X-Spam-Flag")
-        }
-        if !headerValue.isEmpty {
-            let field = "trigger.header_value"
-            try Self.checkText(headerValue, field: field)
-            guard !header.isEmpty else {
-                throw .invalid(field: "trigger.header", reason: "is required with a value")
-            }
-        }
-        guard hasCondition else {
-            throw .invalid(field: "trigger.conditions", reason: "needs at least one")
-        }
+    /// The trigger with only what decides whether it acts.
+    private var conditions: Trigger {
+        var bare = self
+        (bare.name, bare.position, bare.disabled) = ("", 0, false)
+        (bare.id, bare.activeSince, bare.includeDue) = (0, .zero, false)
+        (bare.queue, bare.assignee, bare.savedReply, bare.note, bare.webhook) = ("", "", "", "", "")
+        (bare.priority, bare.addTags, bare.removeTags, bare.fields) = (nil, [], [], [])
+        (bare.noAcknowledgement, bare.noAIAgent) = (false, false)
+        (bare.trash, bare.alertSupervisors) = (false, false)
+        return bare
     }
 
-    private mutating func validateActions(in state: SystemState) throws(SystemRefusal) {
-        guard hasAction else {
-            throw .invalid(field: "trigger.actions", reason: "needs at least one")
-        }
-        guard queue.isEmpty || state.queue(QueueID(queue)) != nil else {
-            throw .unknown("queue", field: "trigger.queue")
-        }
-        for tag in addTags { try Self.checkText(tag, field: "trigger.add_tags") }
-        addTags = addTags.sortedOnce
-        let names = try state.references(
-            fields.map(\.name),
-            to: CustomField.self,
-            field: "trigger.fields"
-        )
-        guard names.count == fields.count else {
-            throw .invalid(field: "trigger.fields", reason: "names one twice")
-        }
-        for field in fields { try Self.checkText(field.value, field: "trigger.fields") }
-        guard !acknowledgement.isEmpty else { return }
-        let field = "trigger.acknowledgement"
-        guard !noAcknowledgement else {
-            throw .invalid(field: field, reason: "can't be both sent and withheld")
-        }
-        guard let reply = state.item(SavedReply.self, named: acknowledgement) else {
-            throw .unknown("saved reply", field: field)
-        }
-        guard !reply.text.isEmpty else {
-            throw .invalid(field: field, reason: "takes a saved reply that has a text")
-        }
+    package func names(queue name: String) -> Bool {
+        ([queue] + queues + notQueues).contains(where: name.hasSameBytes)
     }
 
-    private static func checkText(_ text: String, field: String) throws(SystemRefusal) {
-        guard text.utf8.contains(where: { $0 != 0x20 }) else {
-            throw .invalid(field: field, reason: "is empty")
-        }
-        try IDText.checkTitle(text, field: field)
-    }
-
-    /// Returns addresses, domains, numbers and widgets in the spelling of `TriggerInput`.
-    private static func parties(_ texts: [String], field: String) throws(SystemRefusal) -> [String]
-    {
-        try texts.map { text throws(SystemRefusal) in
-            // A wildcard is a valid part of an address, but would never match what its author means.
-            if !text.utf8.contains(0x2A), let uri = ContactURI.normalized(text) {
-                return TriggerInput.party(uri)
-            }
-            let domain = String(decoding: text.utf8.drop { $0 == 0x40 }, as: UTF8.self)
-            guard domain.utf8.contains(0x2E),
-                !domain.utf8.contains(where: "@*,:/ ".utf8.contains),
-                let uri = ContactURI.mail("a@" + domain)
-            else {
-                throw .invalid(
-                    field: field,
-                    reason:
-                        "takes email addresses, domains, numbers as +4681234567, and widget:name"
-                )
-            }
-            return String(decoding: TriggerInput.party(uri).utf8.dropFirst(2), as: UTF8.self)
-        }.sortedOnce
+    package func names(field name: String) -> Bool {
+        (fields + fieldValues + notFieldValues).contains { $0.name.hasSameBytes(as: name) }
     }
 }
 
@@ -122,6 +68,19 @@ extension SystemState {
     /// Names a trigger that meets the condition, as the referrer of an item.
     func trigger(where condition: (Trigger) -> Bool) -> String? {
         triggerTable.first(where: condition).map { "trigger \($0.name)" }
+    }
+
+    /// Returns the rows of the triggers that have `name` at `path`, with `newName` there.
+    func triggerRows(
+        with path: WritableKeyPath<Trigger, String>,
+        _ name: String,
+        renamedTo newName: String
+    ) -> [SystemRecord] {
+        triggerTable.sorted(where: { $0[keyPath: path].hasSameBytes(as: name) }).map {
+            var trigger = $0
+            trigger[keyPath: path] = newName
+            return trigger.record
+        }
     }
 
     /// Puts a trigger at its position, and moves the others aside.

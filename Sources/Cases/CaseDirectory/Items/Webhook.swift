@@ -20,6 +20,14 @@ extension WebhookRecord: RenamableItem {
         return webhook
     }
 
+    package func referrer(in state: SystemState) -> String? {
+        state.trigger { $0.webhook.hasSameBytes(as: name) }
+    }
+
+    package func references(renamedTo newName: String, in state: SystemState) -> [SystemRecord] {
+        state.triggerRows(with: \.webhook, name, renamedTo: newName)
+    }
+
     package mutating func validate(in state: SystemState) throws(SystemRefusal) {
         guard !name.isEmpty else { throw .invalid(field: "webhook.name", reason: "is required") }
         try IDText.checkTitle(name, field: "webhook.name")

@@ -50,7 +50,7 @@ extension WorkQueue: DirectoryItem {
         if state.settings.defaultQueue == id { return "setting default-queue" }
         return state.userTable.first { $0.queues.contains(id) }.map { "user \($0.id)" }
             ?? state.widgetTable.first { $0.queue == id }.map { "widget \($0.name)" }
-            ?? state.trigger { $0.queue.hasSameBytes(as: name) }
+            ?? state.trigger { $0.names(queue: name) }
             ?? state.savedReplyTable.first { $0.queue.hasSameBytes(as: name) }.map {
                 "macro \($0.name)"
             }

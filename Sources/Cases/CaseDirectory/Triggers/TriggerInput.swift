@@ -2,17 +2,17 @@ import CaseAPI
 import CaseModel
 import Primitives
 
-/// The facts of a new case that triggers' conditions ask about, except the customer's company,
-/// which takes a read of all shards.
+/// The facts of a case and its message that triggers' conditions ask about, except ``TriggerValues``
+/// and the customer's company, which takes a read of all shards.
 ///
-/// They come from the `NewCase` alone, which the history keeps. A test of a trigger therefore sees
-/// what the real run saw.
+/// A new case's come from the `NewCase` alone, which the history keeps. A test of a trigger therefore
+/// sees what the real run saw.
 package struct TriggerInput: Sendable {
     /// The customer's address and number, and the recipients, with the domains of each.
     let from: [String]
     let to: [String]
     let channel: CaseChannel
-    /// The title and the text.
+    /// A new case's title and text, or a later message.
     let texts: [String]
     /// The email's headers, with names in lower case. Only those of `TriggerSet.headerNames` matter.
     package var headers: [NamedValue] = []
@@ -24,23 +24,33 @@ package struct TriggerInput: Sendable {
     ///   - at: the time of the creation.
     ///   - state: supplies the queue's business hours.
     package init(_ new: NewCase, saying ownText: String?, at: Timestamp, _ state: SystemState) {
+        // An email that staff send is not the customer's word, and the creation does not keep it.
+        let texts = [new.shownTitle, new.sendsMessage ? "" : ownText ?? new.firstMessage.text]
+        let isClosed = state.isOutsideHours(new.queue.id, at: at)
+        self.init(new.requester, new.channel, new.channelInfo, texts, isOutsideHours: isClosed)
+    }
+
+    init(
+        _ requester: Requester,
+        _ channel: CaseChannel,
+        _ details: [NamedValue],
+        _ texts: [String],
+        isOutsideHours: Bool
+    ) {
         func parties(_ texts: [String]) -> [String] {
             texts.compactMap { ContactURI.normalized($0) }.flatMap(Self.spellings)
         }
-        from = parties([new.requester.email, new.requester.phone])
+        from = parties([requester.email, requester.phone])
         to = parties(
-            new.channelInfo.compactMap { detail in
+            details.compactMap { detail in
                 switch detail.name {
-                case "to": ContactURI.recipient(detail.value, on: new.channel)
+                case "to": ContactURI.recipient(detail.value, on: channel)
                 case "widget": ContactURI.widget(detail.value)
                 default: nil
                 }
             }
         )
-        channel = new.channel
-        // An email that staff send is not the customer's word, and the creation does not keep it.
-        texts = [new.shownTitle, new.sendsMessage ? "" : ownText ?? new.firstMessage.text]
-        isOutsideHours = state.rules(of: new.queue.id).service.hours.nextOpening(from: at) != at
+        (self.channel, self.texts, self.isOutsideHours) = (channel, texts, isOutsideHours)
     }
 
     /// Returns a normalized URI as a trigger spells it: an address or a number without its scheme.
@@ -60,5 +70,11 @@ package struct TriggerInput: Sendable {
             all.append(String(decoding: address[index...].dropFirst(), as: UTF8.self))
         }
         return all
+    }
+}
+
+extension SystemState {
+    func isOutsideHours(_ queue: QueueID, at time: Timestamp) -> Bool {
+        rules(of: queue).service.hours.nextOpening(from: time) != time
     }
 }

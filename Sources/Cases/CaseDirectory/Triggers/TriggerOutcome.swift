@@ -21,6 +21,8 @@ package struct TriggerOutcome: Equatable, Sendable {
         case savedReply(String)
     }
 
+    /// The triggers that acted, in order.
+    package var triggers: [Trigger] = []
     /// Nil if the queue decides.
     package var acknowledgement: Acknowledgement?
 
@@ -28,35 +30,30 @@ package struct TriggerOutcome: Equatable, Sendable {
 }
 
 extension NewCase {
-    /// Lets the matching triggers act, in order. The first to set a value wins, and tags add up as
-    /// far as a case has room. The case keeps its own fields and the values in `chosen`. It becomes
-    /// spam if a trigger says so, or its sender is blocked.
+    /// Lets those candidates act whose conditions on the case's values hold, in order. Each sees the
+    /// values that those before it have set. The first to set a value wins, and tags add up as far as
+    /// a case has room. The case keeps its own fields and the values in `chosen`. It becomes spam if a
+    /// trigger says so, or its sender is blocked.
     package mutating func apply(
-        _ triggers: [Trigger],
+        _ candidates: [Trigger],
         keeping chosen: ExplicitValues,
+        by creator: UserID? = nil,
         _ state: SystemState
     ) -> TriggerOutcome {
-        var outcome = TriggerOutcome()
-        // A follow-up goes on with a conversation, which is never spam.
-        if !chosen.contains(.notSpam), !isSample, !isFollowUp {
-            spam =
-                state.block(of: requester).map { Spam(reason: .blockedSender, source: $0.name) }
-                ?? triggers.first(where: \.trash).map { Spam(reason: .trigger, source: $0.name) }
-        }
-        guard !triggers.isEmpty else { return outcome }
-        triggerRun = TriggerRun(
-            names: triggers.map(\.name),
-            addressedTo: queue.id,
-            noAssistant: triggers.contains(where: \.noAIAgent)
-        )
-        let queues = triggers.lazy.compactMap { state.queueRef(QueueID($0.queue)) }
-        if !chosen.contains(.queue), let target = queues.first {
-            queue = target
-            alsoFor.removeAll { $0.team == target.team }
-        }
-        let earned = triggers.compactMap { priority(from: $0, state) }
-        if !chosen.contains(.priority), let first = earned.first { priority = first }
-        for trigger in triggers {
+        var (outcome, settled) = (TriggerOutcome(), chosen)
+        var triggers: [Trigger] = []
+        let addressedTo = queue.id
+        for trigger in candidates where trigger.accepts(TriggerValues(self, by: creator)) {
+            triggers.append(trigger)
+            if let target = state.queueRef(QueueID(trigger.queue)), settled.insert(.queue).inserted
+            {
+                queue = target
+                alsoFor.removeAll { $0.team == target.team }
+            }
+            if let earned = priority(from: trigger, state), settled.insert(.priority).inserted {
+                priority = earned
+            }
+            tags.removeAll { trigger.removeTags.contains($0) }
             for tag in trigger.addTags where tags.count < CaseLimits.tagsMax && !tags.contains(tag)
             {
                 tags.append(tag)
@@ -66,6 +63,19 @@ extension NewCase {
             }
             outcome.acknowledgement = outcome.acknowledgement ?? trigger.acknowledgement(in: state)
         }
+        // A follow-up goes on with a conversation, which is never spam.
+        if !chosen.contains(.notSpam), !isSample, !isFollowUp {
+            spam =
+                state.block(of: requester).map { Spam(reason: .blockedSender, source: $0.name) }
+                ?? triggers.first(where: \.trash).map { Spam(reason: .trigger, source: $0.name) }
+        }
+        guard !triggers.isEmpty else { return outcome }
+        outcome.triggers = triggers
+        triggerRun = TriggerRun(
+            names: triggers.map(\.name),
+            addressedTo: addressedTo,
+            noAssistant: triggers.contains { $0.noAIAgent || !$0.assignee.isEmpty }
+        )
         return outcome
     }
 
@@ -79,9 +89,8 @@ extension NewCase {
         let isUnverified = [Interaction.forged, Interaction.ownAddress].contains {
             details.contains(NamedValue(Interaction.sender, $0))
         }
-        let isByIdentity = !trigger.from.isEmpty || !trigger.companies.isEmpty
         let isClaimed = !state.vouchesForSender(of: self) || claimsNumber(in: trigger, state)
-        return isUnverified || isByIdentity && isClaimed ? nil : wanted
+        return isUnverified || trigger.favorsCustomer && isClaimed ? nil : wanted
     }
 
     /// True if the trigger names the case's phone number, which the customer may merely have typed.
@@ -94,9 +103,14 @@ extension NewCase {
 }
 
 extension Trigger {
+    /// True if the trigger gives a high priority because of who the customer is.
+    var favorsCustomer: Bool {
+        (priority == .high || priority == .urgent) && !(from.isEmpty && companies.isEmpty)
+    }
+
     fileprivate func acknowledgement(in state: SystemState) -> TriggerOutcome.Acknowledgement? {
         guard !noAcknowledgement else { return .withheld }
-        let text = state.item(SavedReply.self, named: acknowledgement)?.text ?? ""
+        let text = state.item(SavedReply.self, named: savedReply)?.text ?? ""
         return text.isEmpty ? nil : .savedReply(text)
     }
 }

@@ -29,7 +29,7 @@ enum UnassignedReason 1 no_agents 2 skills 3 unavailable 4 full 5 offers 6 decli
 enum NotSentReason 1 no_email 2 no_mailbox 3 no_public_url 4 sending_failed
 enum TokenKind 1 access 2 node 3 sign_in 4 session
 enum TriggerWhen 1 created 2 customer_replied 3 agent_replied 4 updated 5 rated 6 overdue 7 time_in_status
-enum TriggerChange 1 status 2 queue 3 assignee 4 priority 5 tags 6 fields
+enum ChangedValue 1 status 2 queue 3 assignee 4 priority 5 tags 6 fields
 enum WebhookFormat 1 json 2 text 3 teams
 enum ReportInterval 1 hour 2 day 3 week 4 month
 enum Dimension 1 queue 2 team 3 agent 4 channel 5 tag
@@ -960,7 +960,7 @@ field Trigger 1 name string nullable
 field Trigger 2 position uint32
 field Trigger 3 disabled bool
 field Trigger 5 when TriggerWhen optional nullable
-field Trigger 6 changes TriggerChange list
+field Trigger 6 changes ChangedValue list
 field Trigger 7 hours uint32 nullable
 field Trigger 8 business_hours bool
 field Trigger 9 include_due bool

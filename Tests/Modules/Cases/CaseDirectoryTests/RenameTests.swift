@@ -11,7 +11,7 @@ import Testing
     private var cluster = TestCluster.founded()
 
     private func trigger(_ name: String, sends reply: String = "") -> Trigger {
-        Trigger(name: name, words: ["lamp"], addTags: ["t"], acknowledgement: reply)
+        Trigger(name: name, words: ["lamp"], addTags: ["t"], savedReply: reply)
     }
 
     private func changes() throws -> [AuditEventRecord] {
@@ -28,7 +28,7 @@ import Testing
         let state = try cluster.reloaded()
         #expect(state == cluster.state && state.directoryVersion > version)
         #expect(state.all(SavedReply.self) == [new])
-        #expect(state.item(Trigger.self, named: "t")?.acknowledgement == "B")
+        #expect(state.item(Trigger.self, named: "t")?.savedReply == "B")
         let log = try changes()
         let content = try #require(log.first).content
         #expect(log.map(\.name) == ["B"])

@@ -62,8 +62,8 @@ import Testing
             ("companies", { $0.companies = [""] }), ("queue", { $0.queue = "none" }),
             ("fields", { $0.fields = [NamedValue("none", "1")] }),
             ("fields", { $0.fields = [NamedValue("plan", "1"), NamedValue("plan", "2")] }),
-            ("acknowledgement", { $0.acknowledgement = "None" }),
-            ("acknowledgement", { ($0.acknowledgement, $0.noAcknowledgement) = ("Thanks", true) }),
+            ("saved_reply", { $0.savedReply = "None" }),
+            ("saved_reply", { ($0.savedReply, $0.noAcknowledgement) = ("Thanks", true) }),
         ]
         for (field, change) in changes {
             let refusal = cluster.apply(.put(trigger("a", change))).refusal
@@ -73,7 +73,7 @@ import Testing
 
     @Test mutating func anItemThatATriggerNamesCannotBeRemoved() {
         let user = trigger {
-            ($0.queue, $0.acknowledgement) = ("billing", "Thanks")
+            ($0.queue, $0.savedReply) = ("billing", "Thanks")
             $0.fields = [NamedValue("plan", "Pro")]
         }
         let removals: [SystemCommand] = [
@@ -150,7 +150,7 @@ import Testing
 
     @Test func theFirstTriggerToSetAValueWinsUnlessTheCreatorChoseIt() throws {
         let triggers = [
-            trigger("a") { ($0.priority, $0.acknowledgement) = (.high, "Thanks") },
+            trigger("a") { ($0.priority, $0.savedReply) = (.high, "Thanks") },
             trigger("b") { ($0.queue, $0.fields) = ("billing", [NamedValue("plan", "Pro")]) },
             trigger("c") {
                 ($0.queue, $0.priority, $0.addTags) = ("default", .low, ["c"])
@@ -170,6 +170,18 @@ import Testing
         _ = new.apply(triggers, keeping: [.queue, .priority, .notSpam], cluster.state)
         #expect(new.queue.id == QueueID("default") && new.priority == .normal)
         #expect(new.fields == [NamedValue("plan", "Own")] && new.spam == nil)
+    }
+
+    @Test func aNewCasesConditionsSeeTheValuesOfEarlierTriggers() throws {
+        let triggers = [
+            trigger("early") { $0.priorities = [.urgent] },
+            trigger("raise") { ($0.priority, $0.addTags) = (.urgent, ["a", "b"]) },
+            trigger("late") { ($0.priorities, $0.removeTags) = ([.urgent], ["a"]) },
+            trigger("never") { $0.notAssignees = [Trigger.unassigned] },
+        ]
+        var new = try email()
+        let outcome = new.apply(triggers, keeping: [], cluster.state)
+        #expect(outcome.triggers.map(\.name) == ["raise", "late"] && new.tags == ["b", "lamp"])
     }
 
     @Test(arguments: ["tel:+46701234567", "mailto:ben@example.net"])

@@ -28,6 +28,11 @@ struct TriggerService: Sendable {
             onlyForManagers: true
         )
         context.serve(&router, TriggersMethods.test, test)
+        context.serve(&router, TriggersMethods.countDue, countDue)
+        context.lookUp(&router, TriggersMethods.webhookNames) { _, actor throws(WireError) in
+            try requireManager(actor)
+            return { state in WebhookNamesResponse.with { $0.names = state.webhooks.map(\.name) } }
+        }
     }
 
     /// Makes the checks that need Unicode's tables, which replicated apply must not use.
@@ -41,7 +46,16 @@ struct TriggerService: Sendable {
             throw .invalid("trigger.header_value", "has no letter or digit")
         }
         do throws(RequestError) {
-            trigger.fields = try given.fields.checked("trigger.fields", against: context.directory)
+            let lookup = context.directory
+            trigger.fields = try given.fields.checked("trigger.fields", against: lookup)
+            trigger.fieldValues = try given.fieldValues.checked(
+                "trigger.field_values",
+                against: lookup
+            )
+            trigger.notFieldValues = try given.notFieldValues.checked(
+                "trigger.not_field_values",
+                against: lookup
+            )
         } catch { throw WireError(error) }
         return trigger
     }
@@ -53,13 +67,40 @@ struct TriggerService: Sendable {
         guard actor.role == .supervisor else {
             throw WireError.forbidden(actor.role, needs: "a supervisor")
         }
+        return try await TriggerTest(try await tried(request.trigger), intake).run(by: actor)
+    }
+
+    @Sendable private func countDue(
+        _ request: TestTriggerRequest,
+        _ actor: Actor
+    ) async throws -> CountDueResponse {
+        try requireManager(actor)
+        guard request.trigger.runsOn == .timeInStatus else {
+            throw WireError.invalid("trigger.when", "must be time-in-status")
+        }
+        var response = CountDueResponse()
+        response.count = try await TriggerTest(try await tried(request.trigger), intake).countDue()
+        return response
+    }
+
+    /// Returns a trigger as if it had always been switched on, without checking its actions.
+    private func tried(_ given: Trigger) async throws -> Trigger {
         try await context.catchUpDirectory()
-        var trigger = request.trigger
-        (trigger.fields, trigger.disabled) = ([], false)
+        let state = context.system.machine.state
+        var trigger = given
+        (trigger.fields, trigger.disabled, trigger.activeSince) = ([], false, .zero)
+        // A wait is not due on the cases on which it has run.
+        trigger.id = state.item(Trigger.self, named: trigger.name)?.id ?? 0
         do throws(SystemRefusal) {
-            try trigger.validateConditions()
+            try trigger.validateConditions(in: state)
         } catch { throw WireError(error) }
-        return try await TriggerTest(try checked(trigger), intake).run(by: actor)
+        return try checked(trigger)
+    }
+
+    private func requireManager(_ actor: Actor) throws(WireError) {
+        guard directory.isManager(actor) else {
+            throw WireError.forbidden(actor.role, needs: "an admin or a supervisor")
+        }
     }
 }
 
