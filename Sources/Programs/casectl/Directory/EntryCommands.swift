@@ -20,6 +20,8 @@ protocol EntryOptions: ParsableArguments {
     func apply(to entry: inout Entry)
     /// Gives a new entry the defaults that depend on the directory.
     func complete(_ entry: inout Entry, _ client: CaseClient) async throws
+    /// Prints what else the user must know about an entry that was added or changed.
+    func didSave(_ name: String, _ session: Session) async throws
 }
 
 extension EntryOptions {
@@ -30,6 +32,7 @@ extension EntryOptions {
     }
 
     func complete(_ entry: inout Entry, _ client: CaseClient) async throws {}
+    func didSave(_ name: String, _ session: Session) async throws {}
     static func blanks(_ client: CaseClient) async throws -> [String: String] { [:] }
 
     static var commands: [any ParsableCommand.Type] {
@@ -46,18 +49,19 @@ private struct AddEntry<Options: EntryOptions>: AsyncParsableCommand {
     @OptionGroup var target: NameOptions
 
     func run() async throws {
-        try await target.change(
-            Options.Entry.self == User.self ? "is in the directory" : "is \(Options.noun)"
-        ) { session, name in
-            var entry = Options.new(name)
+        let done = Options.Entry.self == User.self ? "is in the directory" : "is \(Options.noun)"
+        try await Session.run(target.global, key: target.keyOption.idempotencyKey) { session in
+            var entry = Options.new(target.name)
             options.apply(to: &entry)
             try await options.complete(&entry, session.client)
-            return try await entry.put(
+            let version = try await entry.put(
                 if: .isNew,
                 renaming: "",
                 on: session.client,
                 options: session.call
             )
+            try session.show(directoryVersion: version, "\(target.name) \(done)")
+            try await options.didSave(target.name, session)
         }
     }
 }
@@ -91,6 +95,7 @@ private struct SetEntry<Options: EntryOptions>: SessionCommand {
                 if let rename { entry.name = rename }
             }
         )
+        try await options.didSave(rename ?? name, session)
     }
 }
 

@@ -5,20 +5,23 @@ import CaseClient
 struct TriggerCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "trigger",
-        abstract: "Triggers: rules that route, prioritize and tag each new case.",
+        abstract: "Triggers: rules that act on new cases, on changes, and after a time.",
         discussion: """
-            A trigger acts once, when a case is created, if all of its conditions hold. Triggers \
+            A trigger acts at the moment that --when names, if all of its conditions hold. Triggers \
             run in their order: the first to set a value wins, and tags add up. Needs a \
             supervisor's or an admin's token; test needs a supervisor's.
 
             EXAMPLES
               casectl trigger test --word stolen --word "charged twice"
               casectl trigger add Fraud --word stolen --priority urgent --add-tag fraud
+              casectl trigger add Stale --when time-in-status --hours 48 --add-tag stale
+              casectl trigger template add pending-reminders
               casectl trigger move Fraud 1
               casectl trigger set Fraud --disabled
             """,
         subcommands: TriggerOptions.commands + [
-            Show.self, Move.self, Test.self, RestoreEntry<Trigger>.self,
+            Show.self, Move.self, Test.self, TriggerTemplateCommand.self,
+            RestoreEntry<Trigger>.self,
         ]
     )
 
@@ -70,7 +73,7 @@ struct TriggerCommand: AsyncParsableCommand {
     struct Test: SessionCommand {
         static let configuration = CommandConfiguration(
             commandName: "test",
-            abstract: "List those of the last 1,000 cases that a trigger matches.",
+            abstract: "List those of the last 1,000 cases that a trigger would act on.",
             discussion: "Changes nothing. Options replace the saved trigger's conditions."
         )
 
@@ -102,22 +105,45 @@ struct TriggerCommand: AsyncParsableCommand {
 extension Trigger {
     var conditionTexts: [String] {
         let value = headerValue.isEmpty ? "" : ": \(headerValue)"
-        return Self.texts([
+        var moment = runsOn.label
+        if runsOn == .updated { moment += " " + changes.map(\.label).joined(separator: ", ") }
+        if runsOn == .timeInStatus {
+            moment += " \(hours) \(businessHours ? "business " : "")hours"
+        }
+        let message = Self.texts([
             "from": from, "to": to, "channel": channels.map(\.label),
             "words": words.map { "\"\($0)\"" }, "header": header.isEmpty ? [] : [header + value],
-            "company": companies,
-        ]) + (outsideHours ? ["outside business hours"] : [])
+        ])
+        let wanted = Self.texts([
+            "status": statuses.map(\.label), "queue": queues, "assignee": assignees,
+            "priority": priorities.map(\.label), "tag": tags, "field": Self.pairs(fieldValues),
+            "company": companies, "rating": ratings.map(\.description),
+        ])
+        let unwanted = Self.texts([
+            "status not": notStatuses.map(\.label), "queue not": notQueues,
+            "assignee not": notAssignees, "priority not": notPriorities.map(\.label),
+            "tag not": notTags, "field not": Self.pairs(notFieldValues),
+            "company not": notCompanies, "rating not": notRatings.map(\.description),
+        ])
+        let closed: [String] = outsideHours ? ["outside business hours"] : []
+        return Array([[moment], message, wanted, unwanted, closed].joined())
     }
 
     var actionTexts: [String] {
         let flags = [
-            ("no acknowledgement", noAcknowledgement), ("no AI agent", noAIAgent), ("trash", trash),
+            ("alert supervisors", alertSupervisors), ("no acknowledgement", noAcknowledgement),
+            ("no AI agent", noAIAgent), ("trash", trash),
         ]
         return Self.texts([
-            "queue": [queue].given, "priority": [priority?.label ?? ""].given, "tag": addTags,
-            "field": fields.map { "\($0.name)=\($0.value)" },
-            "acknowledge with": [acknowledgement].given,
+            "queue": [queue].given, "assign to": [assignee].given,
+            "priority": [priority?.label ?? ""].given, "tag": addTags, "remove tag": removeTags,
+            "field": Self.pairs(fields), "note": [note].given, "email": [savedReply].given,
+            "notify": [webhook].given,
         ]) + flags.filter(\.1).map(\.0)
+    }
+
+    private static func pairs(_ fields: [NamedValue]) -> [String] {
+        fields.map { "\($0.name)=\($0.value)" }
     }
 
     private static func texts(_ parts: KeyValuePairs<String, [String]>) -> [String] {
