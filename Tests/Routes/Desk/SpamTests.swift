@@ -57,7 +57,7 @@ import Testing
             try await sam.visit("/settings/triggers/new")
             try await sam.press(
                 "Test",
-                ["The subject or message contains": "charged twice, stolen\nlost"]
+                ["The message contains": "charged twice, stolen\nlost"]
             )
             sam.see(["Invoice charged twice"], in: "#matches a")
             try await sam.submit([

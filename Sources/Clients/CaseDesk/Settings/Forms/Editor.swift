@@ -83,7 +83,7 @@ struct Editor<Subject: Sendable>: Sendable {
                 Frame.hidden(property.baseline, $0)
             }
             return
-                #"<div data-property="\#(property.name)">\#(property.control.html(field))\#(baseline)</div>"#
+                #"<div data-property="\#(property.name)"\#(property.attributes)>\#(property.control.html(field))\#(baseline)</div>"#
         }
         guard group.isFolded else {
             let title: HTML? = group.title.isEmpty ? nil : "<h2>\(group.title)</h2>"

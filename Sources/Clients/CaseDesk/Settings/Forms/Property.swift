@@ -1,5 +1,6 @@
 import CaseClient
 import Translations
+import WebPages
 
 /// One value of a queue, a person or the settings, as a form and the audit log show it.
 struct Property<Subject>: Sendable {
@@ -15,6 +16,8 @@ struct Property<Subject>: Sendable {
     var refusals: [ErrorKind: String] = [:]
     /// The words for an invalid value that the node finds before the directory's rules see it.
     var earlyRefusal: String?
+    /// Further attributes of the element around the field.
+    var attributes: HTML?
     /// Returns the value as the text that `control` converts.
     let read: @Sendable (Subject) -> String
     let write: @Sendable (inout Subject, String) -> Void

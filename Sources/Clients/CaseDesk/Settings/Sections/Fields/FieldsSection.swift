@@ -50,7 +50,7 @@ struct CustomFieldPages: EntryPages {
     }
 
     func obstacle(toRemoving name: String, _ calls: SettingsCalls) async throws -> String? {
-        try await calls.obstacle(ofTrigger: { $0.fields.contains { $0.name == name } })
+        try await calls.obstacle(ofTrigger: { $0.names(field: name) })
     }
 
     static func sentence(_ said: AuditSentence) -> HTML? {

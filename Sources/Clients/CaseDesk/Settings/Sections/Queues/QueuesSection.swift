@@ -65,7 +65,9 @@ struct QueuePages: EntryPages {
     }
 
     func obstacle(toRemoving name: String, _ calls: SettingsCalls) async throws -> String? {
-        if let reason = try await calls.obstacle(ofTrigger: { $0.queue == name }) { return reason }
+        if let reason = try await calls.obstacle(ofTrigger: { $0.names(queue: name) }) {
+            return reason
+        }
         if name == settings["default-queue"] {
             return t("This is the default queue. Choose another one under General first.")
         }

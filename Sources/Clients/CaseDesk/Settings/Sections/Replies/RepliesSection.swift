@@ -55,7 +55,7 @@ struct SavedReplyPages: EntryPages {
     }
 
     func obstacle(toRemoving name: String, _ calls: SettingsCalls) async throws -> String? {
-        try await calls.obstacle(ofTrigger: { $0.acknowledgement == name })
+        try await calls.obstacle(ofTrigger: { $0.savedReply == name })
     }
 
     static func sentence(_ said: AuditSentence) -> HTML? {

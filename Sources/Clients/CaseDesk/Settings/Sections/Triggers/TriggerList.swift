@@ -1,5 +1,6 @@
 import CaseClient
 import CaseLabels
+import Primitives
 import Translations
 import WebPages
 
@@ -15,7 +16,7 @@ struct TriggerList: Component {
     var html: HTML {
         guard !data.triggers.isEmpty else {
             let text = t(
-                "There are no triggers yet. One could make every case that says “stolen” urgent."
+                "There are no triggers yet. Add one, or begin with a template."
             )
             return #"<p class="soft">\#(text)</p>"#
         }
@@ -35,10 +36,13 @@ struct TriggerList: Component {
         }
         let isAtEnd = pressed == "up" && position == 1 || pressed == "down" && isLast
         let focus: HTML? = isAtEnd || ["on", "off"].contains(pressed) ? " autofocus" : nil
+        let parts = conditions(of: trigger).compactMap(\.self)
+        let tests: HTML? =
+            parts.isEmpty ? nil : "<dt>\(t("If", context: "trigger"))</dt><dd>\(all(parts))</dd>"
         return """
             <li class="\(trigger.disabled ? "off" : "")"><div>\
             <a class="link" id="trigger-\(position)" href="\(data.url(of: .triggers, named: name))" translate="no">\(name)</a>\
-            <dl><dt>\(t("When", context: "trigger"))</dt><dd>\(all(conditions(of: trigger)))</dd>\
+            <dl><dt>\(t("When", context: "trigger"))</dt><dd>\(moment(of: trigger))</dd>\(tests)\
             <dt>\(t("Then"))</dt><dd>\(joined(actions(of: trigger), ", "))</dd></dl></div>\
             <form method="post" action="\(data.url("\(data.section.path)/change", ["name": name]))" data-plain>\
             <button name="step" value="\(trigger.disabled ? "on" : "off")" role="switch" \
@@ -49,38 +53,134 @@ struct TriggerList: Component {
             """
     }
 
+    private func moment(of trigger: Trigger) -> HTML {
+        switch trigger.runsOn {
+        case .created: return t.markup("a case is created")
+        case .customerReplied: return t.markup("the customer replies")
+        case .agentReplied: return t.markup("an agent replies")
+        case .rated: return t.markup("the customer rates a case")
+        case .overdue: return t.markup("a case becomes overdue")
+        case .updated:
+            let changes = trigger.changes.map { change -> HTML? in "\(words(for: change))" }
+            return joined(changes, " " + t("or", context: "trigger") + " ")
+        case .timeInStatus:
+            let count = Int(trigger.hours)
+            let time = bold(
+                trigger.businessHours
+                    ? t("\(count) business hour", "\(count) business hours", count: count)
+                    : t("\(count) hour", "\(count) hours", count: count)
+            )
+            guard let status = any(trigger.statuses.map { t.word(for: $0) }) else {
+                return t.markup("a case has had its status for \(time)")
+            }
+            return t.markup("a case has been \(status) for \(time)")
+        }
+    }
+
+    private func words(for change: ChangedValue) -> String {
+        switch change {
+        case .status: t("the status changes")
+        case .queue: t("the queue changes")
+        case .assignee: t("the assignee changes")
+        case .priority: t("the priority changes")
+        case .tags: t("the tags change")
+        case .fields: t("a custom field changes")
+        }
+    }
+
     private func conditions(of trigger: Trigger) -> [HTML?] {
-        let header = any([trigger.header])
-        return [
+        let words = any(trigger.words).map { words -> HTML in
+            switch trigger.runsOn {
+            case .created: t.markup("the subject or message contains \(words)")
+            default: t.markup("the message contains \(words)")
+            }
+        }
+        let header = any([trigger.header]).map { header -> HTML in
+            any([trigger.headerValue]).map { t.markup("the header \(header) contains \($0)") }
+                ?? t.markup("the email has the header \(header)")
+        }
+        let parts: [HTML?] = [
             any(trigger.from).map { t.markup("the sender is \($0)") },
             any(trigger.to.map(QueuePages.plain)).map { t.markup("it was sent to \($0)") },
             any(trigger.channels.map { t.word(for: $0) }).map { t.markup("the channel is \($0)") },
-            any(trigger.words).map { t.markup("the subject or message contains \($0)") },
-            header.map { header in
-                any([trigger.headerValue]).map { t.markup("the header \(header) contains \($0)") }
-                    ?? t.markup("the email has the header \(header)")
-            },
-            any(trigger.companies).map { t.markup("the customer's company is \($0)") },
-            trigger.outsideHours ? t.markup("it arrives outside business hours") : nil,
+            words,
+            header,
+            any(trigger.tags).map { t.markup("it has the tag \($0)") },
+            any(trigger.notTags).map { t.markup("it does not have the tag \($0)") },
+            trigger.outsideHours ? t.markup("it is outside business hours") : nil,
         ]
+        return valueConditions(of: trigger) + parts
+    }
+
+    private func valueConditions(of trigger: Trigger) -> [HTML?] {
+        func test<Value>(
+            _ subject: HTML,
+            _ wanted: [Value],
+            _ unwanted: [Value],
+            word: (Value) -> String
+        ) -> HTML? {
+            if let values = any(wanted.map(word)) { return t.markup("\(subject) is \(values)") }
+            return any(unwanted.map(word)).map { t.markup("\(subject) is not \($0)") }
+        }
+        func value(_ field: NamedValue) -> String {
+            field.value.isEmpty ? t("Not set") : field.value
+        }
+        // A wait's own sentence has its statuses.
+        let statuses = trigger.runsOn == .timeInStatus ? [] : trigger.statuses
+        var parts: [HTML?] = [
+            test(t.markup("the status"), statuses, trigger.notStatuses) { t.word(for: $0) },
+            test(t.markup("the priority"), trigger.priorities, trigger.notPriorities) {
+                t.word(for: $0)
+            },
+            test(t.markup("the queue"), trigger.queues, trigger.notQueues) {
+                data.queues.title(of: $0)
+            },
+            test(t.markup("the assignee"), trigger.assignees, trigger.notAssignees, word: person),
+            test(t.markup("the rating"), trigger.ratings, trigger.notRatings) {
+                t.ratingWords[Int($0) - 1]
+            },
+            test(t.markup("the customer's company"), trigger.companies, trigger.notCompanies) {
+                $0
+            },
+        ]
+        parts += trigger.fieldValues.map { test(title(of: $0), [$0], [], word: value) }
+        parts += trigger.notFieldValues.map { test(title(of: $0), [], [$0], word: value) }
+        return parts
     }
 
     private func actions(of trigger: Trigger) -> [HTML?] {
         let queue = trigger.queue.isEmpty ? "" : data.queues.title(of: trigger.queue)
-        let fields = trigger.fields.map { field -> HTML? in
-            let title = data.fields.first { $0.name == field.name }?.title ?? field.name
-            return t.markup("set \(bold(title)) to \(bold(field.value))")
-        }
-        return [
+        let assignee = trigger.assignee.isEmpty ? "" : person(trigger.assignee)
+        let values: [HTML?] = [
             trigger.trash ? t.markup("move it to the Trash as spam") : nil,
             any([queue]).map { t.markup("put it in the queue \($0)") },
+            any([assignee]).map { t.markup("assign it to \($0)") },
             trigger.priority.map { t.markup("set the priority to \(bold(t.word(for: $0)))") },
             list(trigger.addTags, ", ").map { t.markup("tag it \($0)") },
-        ] + fields + [
-            any([trigger.acknowledgement]).map { t.markup("acknowledge it with \($0)") },
+            list(trigger.removeTags, ", ").map { t.markup("remove the tag \($0)") },
+        ]
+        let fields = trigger.fields.map { field -> HTML? in
+            t.markup("set \(title(of: field)) to \(bold(field.value))")
+        }
+        let messages: [HTML?] = [
+            trigger.note.isEmpty ? nil : t.markup("add an internal note"),
+            trigger.alertSupervisors ? t.markup("alert supervisors") : nil,
+            any([trigger.savedReply]).map { t.markup("email \($0) to the customer") },
+            any([trigger.webhook]).map { t.markup("notify \($0)") },
             trigger.noAcknowledgement ? t.markup("send no acknowledgement") : nil,
             trigger.noAIAgent ? t.markup("skip the AI agent") : nil,
         ]
+        return values + fields + messages
+    }
+
+    private func title(of field: NamedValue) -> HTML {
+        bold(data.fields.first { $0.name == field.name }?.title ?? field.name)
+    }
+
+    private func person(_ name: String) -> String {
+        guard name != Trigger.unassigned else { return t("nobody") }
+        guard name != UserID.assistant.rawValue else { return t("AI agent") }
+        return data.staff.first { $0.name == name }?.title ?? t("\(name) (removed)")
     }
 
     private func any(_ items: [String]) -> HTML? {

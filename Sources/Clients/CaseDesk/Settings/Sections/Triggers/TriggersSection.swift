@@ -1,5 +1,8 @@
 import CaseClient
+import CaseLabels
+import Foundation
 import Hummingbird
+import Primitives
 import Translations
 import WebPages
 
@@ -9,7 +12,7 @@ extension SettingsSection {
         in: .workflow,
         title: Phrase("Triggers"),
         summary: Phrase(
-            "Triggers act once on each new case. If several set the same value, the first one wins."
+            "Triggers act when a case is created or changes, or after a time. If several set the same value, the first one wins."
         ),
         isForSupervisors: true,
         TriggerPages.self
@@ -23,33 +26,88 @@ struct TriggerPages: EntryPages {
     let queues: [Queue]
     let replies: [SavedReply]
     let fields: [CustomField]
+    let staff: [User]
+    let webhooks: [String]
     /// The result of "Test" on a trigger's form.
     var triggerTest: TestTriggerResponse?
+    /// The triggers on time that were just saved, with the number of due cases that each leaves out.
+    var leftOut: [(trigger: Trigger, count: UInt32)] = []
+
+    /// A trigger that began within this time was saved by the step that led to the list.
+    private static let recentSeconds = 60.0
+    /// A template has at most two triggers.
+    private static let recentMax = 2
 
     static func load(_ calls: SettingsCalls) async throws -> Self {
-        try await Self(
+        let (api, options) = (calls.client.triggers, calls.options)
+        var pages = try await Self(
             request: calls.request,
             triggers: calls.triggers(),
             queues: calls.queues(),
             replies: calls.replies(),
-            fields: calls.fields()
+            fields: calls.fields(),
+            staff: calls.staff(),
+            webhooks: api.webhookNames(options: options)
         )
+        let query = calls.query
+        guard query["saved"] == "yes" || query["restored"] == "yes" || query["step"] == "on" else {
+            return pages
+        }
+        let start = Int64((calls.session.now.timeIntervalSince1970 - recentSeconds) * 1_000)
+        let recent = pages.triggers.filter {
+            $0.runsOn == .timeInStatus && !$0.disabled && $0.activeSince.rawValue > start
+        }
+        for trigger in recent.sorted(by: { $0.activeSince < $1.activeSince }).suffix(recentMax) {
+            let count = try await api.countDue(trigger, options: options)
+            pages.leftOut.append((trigger, count))
+        }
+        return pages
     }
 
     var entries: [Trigger] { triggers }
     var addLabel: String { t("Add trigger") }
-    var list: HTML { TriggerList(data: self).html }
+    var list: HTML { "\(dueNotice)\(TriggerList(data: self).html)\(templates)" }
+
+    private var dueNotice: HTML? {
+        guard !leftOut.isEmpty else { return nil }
+        let lines = leftOut.map { item -> HTML in
+            let (name, count) = (item.trigger.name, Int(item.count))
+            let text =
+                count == 0
+                ? t("No case is due for “\(name)” yet.")
+                : t(
+                    "\(count) case is already due for “\(name)”, and is left out.",
+                    "\(count) cases are already due for “\(name)”, and are left out.",
+                    count: count
+                )
+            return "<p>\(text)</p>"
+        }
+        let names = leftOut.filter { $0.count > 0 }.enumerated().map {
+            Frame.hidden("trigger.\($0.offset)", $0.element.trigger.name)
+        }
+        let action = url("\(section.path)/include-due")
+        let button: HTML? =
+            names.isEmpty
+            ? nil
+            : #"<form method="post" action="\#(action)">\#(names)<button>\#(t("Run on these cases too"))</button></form>"#
+        return #"<section class="callout" id="due">\#(lines)\#(button)</section>"#
+    }
 
     func page(of trigger: Trigger) -> EditPage<Trigger> {
         entryPage(trigger, title: trigger.name, remove: t("Remove trigger"))
     }
 
     var auditLabels: [AuditLabel] {
-        [
+        let usual = editor(of: Trigger()).auditLabels
+        let negated = conditions.filter { $0.apiNames == ["not_\($0.name)"] }.map {
+            AuditLabel("not_\($0.name)", t("\($0.label) (is not)"), $0.control)
+        }
+        return negated + usual + [
             AuditLabel("disabled", t("Off"), Toggle()),
-            AuditLabel("no_acknowledgement", t("Send no acknowledgement"), Toggle()),
-            AuditLabel("fields", t("Custom fields")),
-        ] + editor(of: Trigger()).auditLabels
+            AuditLabel("fields", t("Set custom fields")),
+            AuditLabel("field_values", t("Custom fields")),
+            AuditLabel("not_field_values", t("\(t("Custom fields")) (is not)")),
+        ]
     }
 
     static func sentence(_ said: AuditSentence) -> HTML? {
@@ -68,6 +126,8 @@ struct TriggerPages: EntryPages {
     static func add(_ routes: SectionRoutes) {
         addEntries(routes)
         routes.post("/test") { calls, typed in try await runTest(typed, calls) }
+        routes.post("/template") { calls, typed in try await addTemplate(typed, calls) }
+        routes.post("/include-due") { calls, form in try await includeDue(form, calls) }
         routes.post("/change") { calls, form in try await change(form, calls) }
     }
 
@@ -85,7 +145,8 @@ struct TriggerPages: EntryPages {
         let trigger = editor.apply(&checked)
         // A test needs neither a name nor an action.
         var form = Form(calls.t, checked.values)
-        for name in pages.conditions.map(\.name) {
+        let names = pages.conditions.flatMap { [$0.name, "\($0.name).value"] }
+        for name in names {
             if let message = checked.errors[name] { form.reject(name, message) }
         }
         guard form.isValid else { return Response(try page(pages).html(form), status: .badRequest) }
@@ -102,29 +163,53 @@ struct TriggerPages: EntryPages {
     /// Performs a button of the list. It names the result, so a repeated request changes nothing more.
     private static func change(_ form: FormValues, _ calls: SettingsCalls) async throws -> Response
     {
-        let step = form["step"].split(separator: " ").map(String.init)
+        let (step, name) = (
+            form["step"].split(separator: " ").map(String.init), calls.query["name"]
+        )
+        let refusal = try await change(name, calls) { trigger in
+            switch step.first {
+            case "on", "off": trigger.disabled = step == ["off"]
+            default: trigger.position = step.last.flatMap { UInt32($0) } ?? trigger.position
+            }
+        }
+        return refusal
+            ?? .redirect(to: calls.url(nil, ["changed": name, "step": step.first ?? ""]))
+    }
+
+    /// The longest wait comes first, so that a customer who is due for two emails gets only its one.
+    private static func includeDue(
+        _ form: FormValues,
+        _ calls: SettingsCalls
+    ) async throws -> Response {
+        let names = form.all("trigger.")
+        let chosen = try await calls.triggers().filter { names.contains($0.name) }
+        for trigger in chosen.sorted(by: { $0.hours > $1.hours }) {
+            let refusal = try await change(trigger.name, calls) { $0.includeDue = true }
+            if let refusal { return refusal }
+        }
+        return .redirect(to: calls.url(nil, ["saved": "yes"]))
+    }
+
+    /// Returns the page that says why the change was refused, or nil.
+    private static func change(
+        _ name: String,
+        _ calls: SettingsCalls,
+        edit: (inout Trigger) -> Void
+    ) async throws -> Response? {
         var attempts = 0
         while true {
             let version = try await calls.directory.directoryVersion(options: calls.options)
-            let pages = try await load(calls)
-            let old = try DeskRoutes.found(pages.entry)
+            let old = try DeskRoutes.found(try await calls.triggers().first { $0.name == name })
             var new = old
-            switch step.first {
-            case "on", "off": new.disabled = step == ["off"]
-            default: new.position = step.last.flatMap { UInt32($0) } ?? old.position
-            }
+            edit(&new)
             let error = try await DeskRoutes.failure {
                 try await calls.save(new, replacing: old, if: .directoryVersion(version))
             }
-            guard let error else {
-                return .redirect(
-                    to: calls.url(nil, ["changed": old.name, "step": step.first ?? ""])
-                )
-            }
+            guard let error else { return nil }
             attempts += 1
             guard error.kind == .directoryChanged, attempts < SettingsCalls.saveAttemptsMax else {
                 let notice = SettingsPage.failure(calls.t.refusal(error))
-                return Response(pages.overview(notice: notice), after: error)
+                return Response(try await load(calls).overview(notice: notice), after: error)
             }
         }
     }

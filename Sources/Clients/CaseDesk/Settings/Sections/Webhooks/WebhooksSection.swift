@@ -68,6 +68,10 @@ struct WebhookPages: EntryPages {
         WebhookPage(data: self, webhook: webhook).page
     }
 
+    func obstacle(toRemoving name: String, _ calls: SettingsCalls) async throws -> String? {
+        try await calls.obstacle(ofTrigger: { $0.webhook == name })
+    }
+
     static func added(_ webhook: Webhook, _ calls: SettingsCalls) async throws -> Response {
         .redirect(to: calls.url(nil, ["name": webhook.name, "saved": "yes"]))
     }
