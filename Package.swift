@@ -208,7 +208,7 @@ let programs = [
         "Sources/Programs/casectl",
         uses: [
             "CaseAPI", "CaseClient", "CaseJSON", "CaseKnowledge", "CaseLabels", "CommonMark",
-            "Primitives", "Translations", "ArgumentParser",
+            "Primitives", "Translations", "ArgumentParser", "Yams",
         ]
     ),
     program(

@@ -72,10 +72,14 @@ enum Files {
 
     /// Writes `text` to a new file, by default for its owner alone. Never overwrites a file.
     static func create(_ path: String, with text: String, mode: mode_t = 0o600) throws(Failure) {
+        try create(path, with: Array(text.utf8), mode: mode)
+    }
+
+    static func create(_ path: String, with bytes: [UInt8], mode: mode_t) throws(Failure) {
         let descriptor = Glibc.open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode)
         guard descriptor >= 0 else { throw failure(path) }
         defer { Glibc.close(descriptor) }
-        guard write(Array(text.utf8), to: descriptor), fsync(descriptor) == 0 else {
+        guard write(bytes, to: descriptor), fsync(descriptor) == 0 else {
             throw failure(path)
         }
     }

@@ -1,14 +1,17 @@
 import ArgumentParser
 import CaseClient
+import CommonMark
 
 extension ArticleCommand {
     struct Import: SessionCommand {
         static let configuration = CommandConfiguration(
             abstract: "Add or update articles from Markdown files, or from a TSV file.",
             discussion: """
-                A Markdown file is one article, named after the file. Its title is the heading on \
-                its first line. Front matter may give title, language, public, ai_approved and a \
-                list of questions, as "export" writes them.
+                A Markdown file is one article, named after the file. The folder may be a site of \
+                Jekyll, Hugo, Docusaurus, MkDocs, GitBook or the like: name its repository or its \
+                folder of pages. Images, links between articles, categories and order come along. \
+                Front matter may give title, slug, category, position, language, draft, public, \
+                ai_approved and a list of questions. A draft is always internal.
 
                 A TSV file has the header "topic", a tab, and "text". Each topic is one article, \
                 and its rows are example questions. If no topic has more than one row, the rows \
@@ -16,8 +19,9 @@ extension ArticleCommand {
 
                 An existing article keeps whatever the file does not give, and its example \
                 questions. An internal one is published only if the file has its title and text. \
-                No article is removed. If some articles are refused, the others are imported, and \
-                the exit status is 2.
+                No article is removed, so an import is safe to interrupt and to repeat. Whatever \
+                could not be kept is listed on standard error. If some articles are refused, the \
+                others are imported, and the exit status is 2.
                 """
         )
 
@@ -29,99 +33,110 @@ extension ArticleCommand {
         @Option(help: "Says whether the rows of a TSV file are questions or texts.")
         var rows: TopicFile.Rows?
 
+        @Option(
+            help:
+                "The old site's address, if its configuration lacks it. Links to it are rewritten."
+        )
+        var siteUrl: String?
+
+        @Flag(help: "Download the images that Markdown files show from other sites.")
+        var fetchImages = false
+
+        @Flag(help: "Say what would be imported and lost, and change nothing.") var dryRun = false
         @OptionGroup var switches: Switches
         @OptionGroup var global: GlobalOptions
 
-        func validate() throws { try Switches.check(global) }
-
-        func run(_ session: Session) async throws {
-            let found =
-                Files.isDirectory(file) || MarkdownFile.isOne(file)
-                ? try MarkdownFile.articles(at: file) : try TopicFile(file).articles(rows: rows)
-            let knowledge = session.client.articles
-            let known = Set(try await knowledge.list().map(\.slug))
-            var (added, changed, unchanged, refused) = (0, 0, 0, 0)
-            var meter = ProgressMeter(isShown: Terminal.isWatched)
-            for (done, (source, given)) in found.enumerated() {
-                meter.show("\(done) of \(found.count) articles")
-                var change = given
-                switches.apply(to: &change)
-                do throws(CaseClientError) {
-                    let old =
-                        known.contains(change.name) ? try await knowledge.get(change.name) : nil
-                    if let old, change.publishesOtherWords(of: old) {
-                        Terminal.note(
-                            """
-                            casectl: \(source): \(change.name): is internal, and its title or text \
-                            is not from this file; read it, publish it with "casectl article \
-                            set \(change.name) --public", and import again
-                            """
-                        )
-                        refused += 1
-                        continue
-                    }
-                    let new = change.applied(to: old)
-                    switch try await knowledge.put(new, createOnly: old == nil) {
-                    case old?.version: unchanged += 1
-                    case 1: added += 1
-                    default: changed += 1
-                    }
-                } catch {
-                    guard Self.concernsOneArticle(error) else { throw error }
-                    Terminal.note("casectl: \(source): \(change.name): \(error)")
-                    refused += 1
-                }
-            }
-            meter.end("imported")
-            try session.show(
-                ["added": added, "changed": changed, "unchanged": unchanged, "refused": refused],
-                "\(added) added, \(changed) changed, \(unchanged) unchanged, \(refused) refused\n"
-            )
-            if refused > 0 { throw Failure(.someFailed) }
+        func validate() throws {
+            try Switches.check(global)
+            guard siteUrl?.contains("://") == false else { return }
+            throw ValidationError("--site-url takes an address such as https://help.example.com")
         }
 
-        private static func concernsOneArticle(_ error: CaseClientError) -> Bool {
-            [.invalidArgument, .aborted, .alreadyExists, .notFound].contains(error.code)
+        private func source() async throws -> any ArticleSource {
+            if Files.isDirectory(file) || SiteFolder.isMarkdown(file) {
+                let site = try MarkdownSite(
+                    file,
+                    address: siteUrl,
+                    downloader: fetchImages ? Downloader() : nil
+                )
+                if !SiteFolder.has(site.folder.pages, site.folder.named) {
+                    Terminal.note("The site's pages are those in \(site.folder.pages).")
+                }
+                return site
+            }
+            return TopicFile.Source(articles: try TopicFile(file).articles(rows: rows))
+        }
+
+        func run(_ session: Session) async throws {
+            var job = try await ArticleImport(
+                source(),
+                client: session.client,
+                switches: switches,
+                isDryRun: dryRun
+            )
+            let tally = try await job.run()
+            var text = "\(tally.added) added, \(tally.changed) changed, "
+            text += "\(tally.unchanged) unchanged, \(tally.refused) refused\n"
+            if tally.images > 0 { text += "images uploaded: \(tally.images)\n" }
+            if tally.incomplete > 0 {
+                text += "articles with losses, which are listed above: \(tally.incomplete)\n"
+            }
+            try session.show(
+                [
+                    "added": tally.added, "changed": tally.changed, "unchanged": tally.unchanged,
+                    "refused": tally.refused, "incomplete": tally.incomplete,
+                    "images": tally.images,
+                ],
+                text + (dryRun ? "This was a dry run: nothing was changed.\n" : "")
+            )
+            if tally.refused > 0 { throw Failure(.someFailed) }
         }
     }
 
     struct Export: SessionCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Write each article to a Markdown file, in the form that import reads."
+            abstract:
+                "Write each article to a Markdown file, with its images, as import reads them."
         )
 
         @Argument(help: "A new or empty folder.") var folder: String
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            let names = try await session.client.articles.list().map(\.slug)
+            let knowledge = session.client.articles
+            let names = try await knowledge.list().map(\.slug)
             try Files.createDirectory(folder)
             guard try Files.names(in: folder).isEmpty else {
                 throw Failure(.badInput, "\(folder): is not empty", hints: ["name a new folder"])
             }
-            for name in names {
-                let text = MarkdownFile.text(of: try await session.client.articles.get(name))
-                try Files.create("\(folder)/\(name).md", with: text, mode: 0o644)
+            var files: [String: String] = [:]
+            var meter = ProgressMeter(isShown: Terminal.isWatched)
+            for (done, name) in names.enumerated() {
+                meter.show("\(done) of \(names.count) articles")
+                var article = try await knowledge.get(name)
+                for path in Markdown.destinations(in: article.text).map(\.address) {
+                    guard files[path] == nil, let digest = ArticleImage.digest(ofPath: path) else {
+                        continue
+                    }
+                    let content = try await knowledge.image(at: path)
+                    let type = ArticleImage.fileType(of: content) ?? "png"
+                    let file = "\(ArticleImport.exportFolder)/\(digest).\(type)"
+                    try Files.createDirectory("\(folder)/\(ArticleImport.exportFolder)")
+                    try Files.create("\(folder)/\(file)", with: content, mode: 0o644)
+                    files[path] = file
+                }
+                article.text = Markdown.rewriting(article.text) { files[$0.address] }
+                try Files.create(
+                    "\(folder)/\(name).md",
+                    with: SitePage.text(of: article),
+                    mode: 0o644
+                )
             }
+            meter.end("exported")
             try session.show(["exported": names.count], "\(names.count) exported to \(folder)\n")
         }
     }
 }
-
-extension ArticleChange {
-    /// True if the change makes `stored` public with a title or a text that it does not give. Any
-    /// agent may have written those, and the importer has not seen them.
-    fileprivate func publishesOtherWords(of stored: Article) -> Bool {
-        func words(_ article: Article) -> [[Substring]] {
-            [article.title, article.text].map { $0.split(whereSeparator: \.isWhitespace) }
-        }
-        return isPublic == true && !stored.public
-            && words(applied(to: stored)) != words(applied(to: nil))
-    }
-}
-
-/// An article from a file, and its place there, such as `known.tsv:12`.
-typealias FoundArticle = (source: String, change: ArticleChange)
 
 extension Files {
     /// Reads a UTF-8 file's lines, without a byte order mark and without carriage returns.

@@ -246,7 +246,7 @@ extension Session {
 
 /// The parts of an article that a command line or a file gives. The others keep their values.
 struct ArticleChange {
-    let name: String
+    var name: String
     /// The title of a new article, if `title` is nil.
     let defaultTitle: String
     /// Example questions to add. Those that staff have added at the desk stay.

@@ -15,6 +15,17 @@ struct TopicFile {
         case questions, texts
     }
 
+    /// The file's articles for an import. They have no images, and their links stay.
+    struct Source: ArticleSource {
+        let articles: [FoundArticle]
+
+        func target(of address: String, in article: Int) -> LinkTarget { .address(address) }
+
+        func image(at address: String, in article: Int) async throws(Failure) -> [UInt8] {
+            throw Failure(.notFound, "a TSV file has no images")
+        }
+    }
+
     /// The topic of a question that no article answers.
     static let noTopic = "-"
     /// Twice the size of the largest knowledge base.
@@ -64,7 +75,7 @@ struct TopicFile {
                 }
             }
             if !paragraphs.isEmpty { change.text = paragraphs.joined(separator: "\n\n") }
-            return ("\(name):\(rows[0].line)", change)
+            return FoundArticle(source: "\(name):\(rows[0].line)", change: change, isVerbatim: true)
         }
     }
 
