@@ -1,0 +1,191 @@
+import ArgumentParser
+import CaseClient
+import CommonMark
+import FoundationEssentials
+
+/// The articles of a Zendesk help center, from its API or from saved responses.
+struct ZendeskSite: ArticleSource {
+    struct Options: ParsableArguments {
+        @Option(
+            help: ArgumentHelp(
+                "A file with a Zendesk API token, to get drafts and restricted articles too.",
+                discussion: "Without --zendesk-email, it is taken for an OAuth token.",
+                valueName: "path"
+            )
+        )
+        var zendeskTokenFile: String?
+
+        @Option(help: ArgumentHelp("The Zendesk user who uses the token.", valueName: "email"))
+        var zendeskEmail: String?
+
+        fileprivate func credentials(for site: WebAddress) throws(Failure) -> Downloader.Credentials? {
+            guard let zendeskTokenFile else {
+                guard zendeskEmail == nil else {
+                    throw Failure(.usage, "--zendesk-email needs --zendesk-token-file")
+                }
+                return nil
+            }
+            let isLocal = site.host.wholeMatch(of: #/(?:localhost|127\.0\.0\.1|\[::1\])(?::\d+)?/#) != nil
+            guard site.origin.hasPrefix("https://") || isLocal else {
+                throw Failure(.usage, "--zendesk-token-file needs the help center's https address")
+            }
+            let token = try Files.token(in: zendeskTokenFile)
+            let basic = zendeskEmail.map { Data("\($0)/token:\(token)".utf8).base64EncodedString() }
+            return (site.origin, basic.map { "Basic \($0)" } ?? "Bearer \(token)")
+        }
+    }
+
+    private typealias Item = ZendeskResponse.Item
+
+    private(set) var articles: [FoundArticle] = []
+    private let downloader: Downloader
+    /// Empty for saved responses.
+    private let origin: String
+    /// Zendesk's own record of each of `articles`.
+    private var items: [Item] = []
+    /// The indexes of each article's translations.
+    private var indexes: [UInt64: [Int]] = [:]
+    /// The help center's own, and Zendesk's for it.
+    private var hosts: Set<Substring> = []
+
+    /// True for a web address, a JSON file, and a folder that has JSON files and no others.
+    static func matches(_ argument: String) -> Bool {
+        guard Files.isDirectory(argument) else {
+            return argument.lowercased().hasSuffix(".json") || !WebAddress(argument).origin.isEmpty
+        }
+        let names = ((try? Files.names(in: argument)) ?? []).map { $0.lowercased() }
+        let isMarkdown = { (name: String) in
+            name != "readme.md" && [".md", ".mdx", ".markdown"].contains { name.hasSuffix($0) }
+        }
+        return !names.contains(where: isMarkdown)
+            && names.contains { $0.hasSuffix(".json") && hasArticles("\(argument)/\($0)") }
+    }
+
+    init(_ argument: String, _ options: Options) async throws(Failure) {
+        let site = WebAddress(argument)
+        (origin, downloader) = (site.origin, Downloader(credentials: try options.credentials(for: site)))
+        var response = ZendeskResponse()
+        if origin.isEmpty {
+            for path in try Self.files(at: argument) {
+                try response.add(try Files.read(path, bytesMax: ZendeskResponse.bytesMax), from: path)
+            }
+        } else {
+            let locale = Self.locale(in: site).map { "\($0)/" } ?? ""
+            for list in ["articles", "sections", "categories"] {
+                let path = "/api/v2/help_center/\(locale)\(list).json?per_page=100"
+                try await response.addList(path, at: origin, with: downloader)
+            }
+        }
+        guard !response.articles.isEmpty else { throw Failure(.badInput, "\(argument): has no articles") }
+        read(response)
+    }
+
+    private static func files(at path: String) throws(Failure) -> [String] {
+        guard Files.isDirectory(path) else { return [path] }
+        return try Files.names(in: path).filter { $0.lowercased().hasSuffix(".json") }
+            .map { "\(path)/\($0)" }
+    }
+
+    /// The folder or the query after `hc` or `help_center`, such as `en-us`.
+    private static func locale(in address: WebAddress) -> String? {
+        let folder = address.folders.drop { $0 != "hc" && $0 != "help_center" }.dropFirst().first
+        return folder?.lowercased().wholeMatch(of: #/[a-z]{2,3}(?:-[a-z0-9]+)*/#).map { String($0.output) }
+    }
+
+    private mutating func read(_ response: ZendeskResponse) {
+        let sections = Dictionary(grouping: response.sections, by: \.id)
+        let categories = Dictionary(grouping: response.categories, by: \.id)
+        /// The category and the sections above an article, from the top.
+        func parents(of article: Item) -> [Item] {
+            func own(_ translations: [Item]?) -> Item? {
+                translations?.first { $0.locale == article.locale } ?? translations?.first
+            }
+            var (found, next): ([Item], UInt64?) = ([], article.sectionId)
+            while let section = own(next.flatMap { sections[$0] }), found.count < Article.categoryLevelsMax {
+                found.insert(section, at: 0)
+                next = section.parentSectionId
+            }
+            return [own(found.first?.categoryId.flatMap { categories[$0] })].compactMap(\.self) + found
+        }
+        var seen: Set<String> = []
+        let placed = response.articles.filter { seen.insert("\($0.id) \($0.locale ?? "")").inserted }
+            .map { article -> (item: Item, parents: [Item], order: [Int]) in
+                let parents = parents(of: article)
+                // A section's own articles stand before its subsections.
+                let above = parents.flatMap { [1, $0.position ?? 0, Int(clamping: $0.id)] }
+                return (article, parents, above + [0, article.position ?? 0])
+            }
+            .sorted { $0.order.lexicographicallyPrecedes($1.order) }
+        items = placed.map(\.item)
+        hosts = Set((items.compactMap(\.htmlUrl) + [origin]).map { WebAddress($0).host }).subtracting([""])
+        let linkedIDs = Self.fragments(in: items)
+        for (index, (item, parents, _)) in placed.enumerated() {
+            let title = item.title ?? item.name ?? ""
+            let converted = Markdown.converting(html: item.body ?? "", linkedIDs: linkedIDs)
+            var change = ArticleChange(name: Article.name(for: title), defaultTitle: title)
+            (change.title, change.text, change.externalID) = (title, converted.text, "\(item.id)")
+            (change.language, change.position) = (item.locale.map(Self.language), UInt32(index + 1))
+            let names = parents.compactMap(\.name).map { $0.replacing(Article.categorySeparator, with: "/").trimmed }
+                .filter { !$0.isEmpty }.prefix(Article.categoryLevelsMax)
+            if !names.isEmpty { change.category = names.joined(separator: Article.categorySeparator) }
+            var found = FoundArticle(source: "article \(item.id)", change: change)
+            found.isDraft = item.isRestricted || parents.contains(where: \.isRestricted)
+            (found.anchors, found.losses) = (converted.anchors, converted.omitted)
+            articles.append(found)
+            indexes[item.id, default: []].append(index)
+        }
+    }
+
+    /// Everything that follows a `#` in an attribute. The ids among them must stay.
+    private static func fragments(in items: [Item]) -> Set<String> {
+        let pieces = items.flatMap { ($0.body ?? "").utf8.split(separator: UInt8(ascii: "#")).dropFirst() }
+        return Set(pieces.map { String(Substring($0.prefix(256).prefix { $0 != 34 && $0 != 39 })) })
+    }
+
+    /// `pt-br` becomes `pt-BR`.
+    private static func language(of locale: String) -> String {
+        locale.split(separator: "-").enumerated()
+            .map { $0 > 0 && $1.count == 2 ? $1.uppercased() : String($1) }.joined(separator: "-")
+    }
+
+    /// Makes an address absolute, as a browser on the article's old page would.
+    private func whole(_ address: String, in article: Int) -> String {
+        let page = items[article].htmlUrl ?? (origin.isEmpty ? nil : origin + "/hc/articles/")
+        guard WebAddress(address).origin.isEmpty, let base = page.flatMap({ URL(string: $0) })
+        else { return address }
+        return URL(string: address, relativeTo: base)?.absoluteString ?? address
+    }
+
+    func target(of address: String, in article: Int) -> LinkTarget {
+        let whole = whole(address, in: article)
+        let parts = WebAddress(whole)
+        let isOwn = hosts.contains(parts.host)
+        // An id is unique in all of Zendesk, so it also identifies a link to a former domain.
+        if isOwn || parts.folders.first == "hc",
+            let folder = parts.folders.drop(while: { $0 != "articles" }).dropFirst().first,
+            let id = UInt64(folder.prefix(while: \.isNumber)), let translations = indexes[id]
+        {
+            let locale = Self.locale(in: parts) ?? items[article].locale
+            return .article(translations.first { items[$0].locale == locale } ?? translations[0])
+        }
+        if isOwn {
+            let isHome = parts.folders.count <= (Self.locale(in: parts) == nil ? 1 : 2)
+            return isHome && parts.folders.first ?? "hc" == "hc" ? .address("/help") : .oldSite(whole)
+        }
+        let isLink = ["http://", "https://", "mailto:", "tel:"].contains { whole.lowercased().hasPrefix($0) }
+        return isLink ? .address(whole) : .missing
+    }
+
+    func image(at address: String, in article: Int) async throws(Failure) -> [UInt8] {
+        if address.hasPrefix("data:"), let comma = address.firstIndex(of: ",") {
+            let digits = String(address[comma...].dropFirst()).replacing("%20", with: "")
+            guard let data = Data(base64Encoded: digits) else { throw Failure(.badInput, "is not base64") }
+            return Array(data)
+        }
+        let whole = whole(address, in: article)
+        let parts = WebAddress(whole)
+        // A restricted article's images need the credentials, which only `origin` gets.
+        let isOwn = !origin.isEmpty && hosts.contains(parts.host) && parts.folders.first == "hc"
+        return try await downloader.get(isOwn ? origin + parts.rest : whole, bytesMax: ArticleImage.bytesMax)
+    }
+}
