@@ -2,12 +2,13 @@
 // enters an editor passes through both, so no pasted element or attribute ever reaches the page.
 //
 // A block is a line `{ runs }`, a heading `{ runs, level }`, a list `{ items, start }` whose items are arrays of blocks,
-// `{ quote }`, `{ code }` or `{ isRule }`. A run is `{ text }` or `{ picture, alt }`, with the marks `bold`, `italic`,
-// `strike`, `code` and `href`.
+// `{ quote }`, `{ code }`, `{ isRule }` or a table `{ rows, aligns, hasHeader }` whose cells are arrays of lines. A run is
+// `{ text }` or `{ picture, alt }`, with the marks `bold`, `italic`, `strike`, `code` and `href`. In an article, a line, a
+// heading or a table may have `anchors`: the ids by which links lead to it.
 import { articleImageAt, sourceOf, takeSource } from "./pictures.js";
 
 // The renderer flattens lists and quotations that are nested deeper, and makes no link of a longer address.
-const depthMax = 8, addressMax = 2048;
+const depthMax = 8, addressMax = 2048, columnsMax = 64;
 
 const unseen = /^(head|title|style|script|noscript|template|iframe|object|embed|svg|math|canvas|video|audio|select|textarea|xml)$/;
 const boxes = /^(div|p|li|dl|dt|dd|table|tr|caption|section|article|aside|header|footer|main|nav|figure|figcaption|address|details|summary|form|fieldset|center)$/;
@@ -33,7 +34,7 @@ const parse = html => new DOMParser().parseFromString(
   `<body>${html.replace(/<[a-z/][^<>]*>/gi, tag => tag.replace(/(\s)style=/gi, "$1data-style=").replace(/^(<\/?)style\b/i, "$1script"))}`, "text/html").body;
 
 export const blocksOfServer = html => trimmed(read(parse(html), { hasGaps: true, keepsSpace: true }));
-export const blocksOfPaste = html => trimmed(read(parse(html), { hasGaps: true, isPasted: true }));
+export const blocksOfPaste = (html, keepsTables) => trimmed(read(parse(html), { hasGaps: true, isPasted: true, keepsTables }));
 export const blocksOfEditor = root => read(root, { keepsSpace: true });
 
 function marksOf(node, style, outer) {
@@ -48,7 +49,8 @@ function marksOf(node, style, outer) {
   if (slant) marks.italic = /italic|oblique/.test(slant) || undefined;
   if (outer.isPasted && (space || style.includes("mso-spacerun"))) marks.keepsSpace = !/normal|nowrap|collapse/.test(space ?? "");
   if (tag !== "a") return marks;
-  const href = safeAddress(node.getAttribute("href")), text = node.textContent;
+  const address = node.getAttribute("href"), text = node.textContent;
+  const href = !outer.isPasted && /^#\S+$/.test(address) ? address : safeAddress(address);
   // An address links by itself. As a link, it would keep its target when its words are changed.
   const isOwnText = /^https?:\/\/|^www\.|@/.test(text) && ["", "http://", "mailto:"].some(start => start + text === href);
   // A path on a pasted page leads elsewhere from here.
@@ -58,11 +60,13 @@ function marksOf(node, style, outer) {
 function read(root, outer, depth = 0) {
   const blocks = [];
   let runs = [];
+  // The ids that wait for the next text.
+  const anchors = [];
 
   function endLine(isBreak) {
     const last = runs.at(-1);
     if (last?.text && !last.keepsSpace) last.text = last.text.replace(/ $/, "");
-    if (runs.length || isBreak) blocks.push({ runs: outer.hasGaps && isBlank({ runs }) ? [] : runs });
+    if (runs.length || isBreak) blocks.push({ runs: outer.hasGaps && isBlank({ runs }) ? [] : runs, anchors: runs.length ? anchors.splice(0) : [] });
     runs = [];
   }
 
@@ -109,6 +113,17 @@ function read(root, outer, depth = 0) {
     place.at(-1).items.push(read(node, marks, depth + 1));
   }
 
+  function table(node, marks) {
+    const rows = [...node.rows].map(row => [...row.cells]).filter(cells => cells.length);
+    const hasHeader = rows[0].some(cell => cell.localName === "th"), aligns = rows[0].map(cell => cell.align.match(/^(left|center|right)$/)?.[0]);
+    const linesIn = cell => read(cell, { ...marks, hasGaps: false }, depthMax).flatMap(block => block.code?.split("\n").map(text => line(text)) ?? { runs: block.runs ?? [] });
+    endLine();
+    add({ rows: rows.map(cells => cells.flatMap(cell => [trimmed(linesIn(cell)), ...Array(Math.min(cell.colSpan, columnsMax) - 1).fill([])])),
+      aligns, hasHeader, anchors: [...anchors.splice(0), ...anchorsOf(node)] });
+  }
+
+  const anchorsOf = ({ dataset, id }) => outer.isPasted ? [] : "anchor" in dataset ? [id] : dataset.anchors?.split(" ") ?? [];
+
   function picture(node, marks) {
     const { alt } = node, source = node.getAttribute("src");
     const name = articleImageAt(source) ?? (outer.isPasted ? takeSource(source) : node.dataset.name);
@@ -128,19 +143,25 @@ function read(root, outer, depth = 0) {
     if (level && tag === "p" && mayNest) return wordItem(node, marks, level);
     if (/^[uo]l$/.test(tag) && mayNest) return list(node, marks);
     if (tag === "blockquote" && mayNest) return add({ quote: read(node, marks, depth + 1) });
+    // A pasted email's tables are mostly its layout.
+    if (tag === "table" && mayNest && (!outer.isPasted || outer.keepsTables) && [...node.rows].some(row => row.cells.length)) return table(node, marks);
     if (tag === "pre") return add({ code: read(node, { keepsSpace: true }, depthMax).map(block => block.code ?? textOf({ runs: [], ...block })).join("\n") });
     if (/^h[1-6]$/.test(tag)) {
       endLine();
       if (outer.hasGaps && blocks.length && isBlank(blocks.at(-1))) blocks.pop();
-      for (const block of read(node, marks, depthMax)) blocks.push(block.runs?.length ? { runs: block.runs, level: Number(tag[1]) } : block);
+      anchors.push(...anchorsOf(node));
+      for (const block of read(node, marks, depthMax)) {
+        blocks.push(block.runs?.length ? { runs: block.runs, level: Number(tag[1]), anchors: [...anchors.splice(0), ...block.anchors ?? []] } : block);
+      }
       return;
     }
-    // Markdown has no table here, so a row becomes a line.
+    // A row of a table that is not kept becomes a line.
     if (/^t[dh]$/.test(tag) && runs.length) words(" | ", around);
     // Word and Google Docs make a paragraph without a margin of every line.
     const isParagraph = tag === "table" || tag === "p" && !/^Mso/.test(node.getAttribute("class")) && !/margin-bottom:\s*0(?![.\d])/.test(style);
     const end = isParagraph ? gap : boxes.test(tag) ? endLine : () => {};
     end();
+    anchors.push(...anchorsOf(node));
     for (const child of node.childNodes) visit(child, marks);
     end();
   }
@@ -158,9 +179,12 @@ function htmlOfRun({ text, picture, alt, href, ...marks }) {
   return href ? `<a href="${escaped(href)}">${html}</a>` : html;
 }
 
-function htmlOfBlock({ runs, level, items, start, quote, code }) {
+function htmlOfBlock({ runs, level, items, start, quote, code, rows, aligns, hasHeader, anchors }) {
+  const ids = anchors?.length ? ` data-anchors="${escaped(anchors.join(" "))}"` : "";
   const tag = level ? `h${level}` : "div", inner = blocks => htmlOf(trimmed(blocks), true) || "<br>";
-  if (runs) return `<${tag}>${runs.map(htmlOfRun).join("") || "<br>"}</${tag}>`;
+  const cell = name => (lines, at) => `<${name}${aligns[at] ? ` align="${aligns[at]}"` : ""}>${inner(lines)}</${name}>`;
+  if (rows) return `<table${ids}>${rows.map((cells, at) => `<tr>${cells.map(cell(hasHeader && !at ? "th" : "td")).join("")}</tr>`).join("")}</table>`;
+  if (runs) return `<${tag}${ids}>${runs.map(htmlOfRun).join("") || "<br>"}</${tag}>`;
   if (quote) return `<blockquote>${inner(quote)}</blockquote>`;
   if (!items) return code === undefined ? "<hr>" : `<pre>\n${escaped(code) || "<br>"}</pre>`;
   const list = items.map(item => `<li>${inner(item.filter((block, at) => !isBlank(block) || !item[at + 1]?.items))}</li>`).join("");
@@ -169,4 +193,4 @@ function htmlOfBlock({ runs, level, items, start, quote, code }) {
 
 // With `isInLine`, a first line has no element of its own, so that it joins the line into which it is put.
 export const htmlOf = (blocks, isInLine) =>
-  blocks.map((block, at) => isInLine && !at && isLine(block) ? block.runs.map(htmlOfRun).join("") : htmlOfBlock(block)).join("");
+  blocks.map((block, at) => isInLine && !at && isLine(block) && !block.anchors?.length ? block.runs.map(htmlOfRun).join("") : htmlOfBlock(block)).join("");

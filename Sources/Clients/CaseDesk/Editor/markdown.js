@@ -10,7 +10,7 @@ const delimiters = { bold: "**", italic: "_", strike: "~~" };
 
 const isSpace = letter => !letter || /\s/.test(letter);
 const isPunctuation = letter => /[\p{P}!-/:-@[-`{-~]/u.test(letter);
-const escaped = text => text.replace(/[\\*`~[\]]|(?<![\p{L}\d])_|_(?![\p{L}\d])|<(?! )|&(?=#?\w+;)/gu, "\\$&");
+const escaped = text => text.replace(/[\\*`~[\]]|(?<![\p{L}\d])_|_(?![\p{L}\d])|<(?! )|&(?=#?\w+;)|\{(?=#)/gu, "\\$&");
 
 // Returns the places of the web addresses in a text, which the renderer makes links of.
 export function addressesIn(text) {
@@ -108,6 +108,19 @@ function inline(runs) {
 
 const indented = (text, first, rest) => text.split("\n").map((line, at) => line ? (at ? rest : first) + line : (at ? rest : first).trimEnd()).join("\n");
 
+// Markdown has no table without a header. The renderer leaves an empty one out.
+function markdownOfTable({ rows, aligns, hasHeader }) {
+  const texts = rows.map(cells => cells.map(lines => lines.map(({ runs }) => inline(runs)).join("<br>").replaceAll("|", "\\|")));
+  const header = hasHeader ? texts.shift() : [], columns = [...Array(Math.max(...rows.map(cells => cells.length))).keys()];
+  const rules = columns.map(at => ({ left: ":---", center: ":---:", right: "---:" })[aligns[at]] ?? "---");
+  return [columns.map(at => header[at] ?? ""), rules, ...texts].map(cells => `| ${cells.join(" | ")} |`).join("\n");
+}
+
+function withAnchors(text, { anchors, rows }) {
+  const ids = [...new Set(anchors)].map(id => `{#${id}}`).join(" ");
+  return !ids ? text : rows ? `${ids}\n\n${text}` : `${text} ${ids}`;
+}
+
 // `isOther` selects the second mark of a list, which parts it from a list before it.
 function markdownOfBlock({ runs, level, items, start, quote, code }, isOther) {
   if (level) return `${"#".repeat(level)} ${inline(runs.map(run => ({ ...run, bold: undefined }))).replace(/#$/, "\\#")}`;
@@ -137,7 +150,7 @@ function write(blocks, isItem) {
   let markdown = "", blanks = 0, before, isOther = false;
   for (const block of joined(trimmed(blocks))) {
     const followsList = block.items && before?.items && (block.start === undefined) === (before.start === undefined) && blanks < 2;
-    const text = isBlank(block) ? "" : markdownOfBlock(block, followsList && !isOther);
+    const text = isBlank(block) ? "" : withAnchors(block.rows ? markdownOfTable(block) : markdownOfBlock(block, followsList && !isOther), block);
     if (/^[>\n]*$/.test(text)) {
       blanks++;
       continue;

@@ -208,9 +208,9 @@ class RichText extends HTMLElement {
     CSS.highlights?.set("address", new Highlight(...ranges));
   }
 
-  // Markdown always has an empty line around a list, a quotation or code. A margin shows it where the user has typed none.
+  // Markdown always has an empty line around a list, a quotation, code or a table. A margin shows it where the user has typed none.
   #markGaps() {
-    const { area } = this, kinds = "ul, ol, blockquote, pre";
+    const { area } = this, kinds = "ul, ol, blockquote, pre, table";
     const beside = (node, side) => node === area ? null : node[side] ?? beside(node.parentNode, side);
     const isEmpty = node => !node.textContent.trim() && !node.querySelector?.("img") && !node.matches?.(`img, ${kinds}`);
     for (const block of area.querySelectorAll(kinds)) {
@@ -234,7 +234,7 @@ class RichText extends HTMLElement {
     if (this.field.readOnly) return;
     const href = /^https?:\S+$/.test(text) && safeAddress(text), selection = getSelection();
     if (href && !selection.isCollapsed && !addressesIn(String(selection)).length) return link(this.area, href);
-    const blocks = html && html.length < pastedMax && !this.#isSource ? blocksOfPaste(html) : [];
+    const blocks = html && html.length < pastedMax && !this.#isSource ? blocksOfPaste(html, "headings" in this.dataset) : [];
     const json = JSON.stringify(blocks), pictures = [...new Set([...json.matchAll(/"picture":"([^"]+)"/g)].map(([, name]) => name))];
     const embedded = pictures.filter(name => !isArticleImage(name));
     if ("headings" in this.dataset && embedded.length) {
