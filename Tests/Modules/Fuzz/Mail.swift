@@ -14,6 +14,8 @@ func fuzz(_ start: UnsafePointer<UInt8>, _ count: Int) -> Int32 {
     for text in [Markdown(source), Markdown(message: source, images: ["a"]), start] {
         _ = (text.html(), text.plainText(), text.excerpt())
     }
+    _ = Markdown.rewriting(Markdown.unwrapped(source)) { $0.isImage ? "" : "/help/a" }
+    _ = Markdown(Markdown.converting(html: source).text).html(hasAnchors: true)
     var centre = MailCentre()
     centre.masksCardNumbers = true
     guard let (contact, _) = try? MailParser.parse(bytes, centre: centre, keptBytesMax: 2_048)

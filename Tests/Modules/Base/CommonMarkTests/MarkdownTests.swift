@@ -78,7 +78,7 @@ import Testing
     @Test(arguments: [
         ">", "- ", "[", "![l", "*a **a ", "*t _t*_ ", "[a](<b", "[a](", "](<?", "](<!A ", "<!--",
         "`a``", "[a]", "\u{301}", "http://", "_www.", ")", "a@b.c ", "~~a ", "|a\n|-\n",
-        "> > > > > > > > a\n\n",
+        "> > > > > > > > a\n\n", "|", "a|b\n:-\n", "2. *t _t*_\n", "![[]()", "](a(", "[a]: b\n", "{#a}",
     ])
     func costAndOutputGrowWithTheSize(piece: String) {
         let start = "[a]: https://x.example/\(repeated("a", 1_000))\n\nhttp://a.b/"
@@ -89,6 +89,7 @@ import Testing
             for parsed in [Markdown(text), Markdown(message: text)] {
                 #expect(parsed.html().utf8.count + parsed.plainText().utf8.count < 1 << 20)
             }
+            _ = Markdown.rewriting(Markdown.unwrapped(text)) { _ in "/help/a" }
         }
         #expect(grewLinearly)
         let text = make(128 << 10)

@@ -48,17 +48,17 @@ struct ZendeskSite: ArticleSource {
     /// The help center's own, and Zendesk's for it.
     private var hosts: Set<Substring> = []
 
-    /// True for a web address, a JSON file, and a folder that has JSON files and no others.
+    /// True for a web address, a JSON file, and a folder with a JSON file of articles.
     static func matches(_ argument: String) -> Bool {
         guard Files.isDirectory(argument) else {
             return argument.lowercased().hasSuffix(".json") || !WebAddress(argument).origin.isEmpty
         }
-        let names = ((try? Files.names(in: argument)) ?? []).map { $0.lowercased() }
-        let isMarkdown = { (name: String) in
-            name != "readme.md" && [".md", ".mdx", ".markdown"].contains { name.hasSuffix($0) }
+        // Any other folder is read as Markdown, which reports a folder that can't be read.
+        return ((try? files(at: argument)) ?? []).contains { path in
+            var response = ZendeskResponse()
+            _ = try? response.add(Files.read(path, bytesMax: ZendeskResponse.bytesMax), from: path)
+            return response.articles.contains { $0.body != nil }
         }
-        return !names.contains(where: isMarkdown)
-            && names.contains { $0.hasSuffix(".json") && hasArticles("\(argument)/\($0)") }
     }
 
     init(_ argument: String, _ options: Options) async throws(Failure) {
@@ -77,7 +77,14 @@ struct ZendeskSite: ArticleSource {
             }
         }
         guard !response.articles.isEmpty else { throw Failure(.badInput, "\(argument): has no articles") }
-        read(response)
+        // A help center that asks everybody to sign in says so in none of its articles.
+        var isOpen = true
+        if options.zendeskTokenFile != nil {
+            let list = origin + "/api/v2/help_center/articles.json?per_page=1"
+            isOpen = (try? await Downloader().get(list, bytesMax: ZendeskResponse.bytesMax)) != nil
+            if !isOpen { Terminal.note("casectl: \(origin) needs a sign-in, so only --public publishes") }
+        }
+        read(response, isOpen: isOpen)
     }
 
     private static func files(at path: String) throws(Failure) -> [String] {
@@ -86,13 +93,13 @@ struct ZendeskSite: ArticleSource {
             .map { "\(path)/\($0)" }
     }
 
-    /// The folder or the query after `hc` or `help_center`, such as `en-us`.
+    /// The folder after `hc` or `help_center`, such as `en-us`.
     private static func locale(in address: WebAddress) -> String? {
         let folder = address.folders.drop { $0 != "hc" && $0 != "help_center" }.dropFirst().first
         return folder?.lowercased().wholeMatch(of: #/[a-z]{2,3}(?:-[a-z0-9]+)*/#).map { String($0.output) }
     }
 
-    private mutating func read(_ response: ZendeskResponse) {
+    private mutating func read(_ response: ZendeskResponse, isOpen: Bool) {
         let sections = Dictionary(grouping: response.sections, by: \.id)
         let categories = Dictionary(grouping: response.categories, by: \.id)
         /// The category and the sections above an article, from the top.
@@ -128,6 +135,7 @@ struct ZendeskSite: ArticleSource {
             let names = parents.compactMap(\.name).map { $0.replacing(Article.categorySeparator, with: "/").trimmed }
                 .filter { !$0.isEmpty }.prefix(Article.categoryLevelsMax)
             if !names.isEmpty { change.category = names.joined(separator: Article.categorySeparator) }
+            if isOpen { change.isPublic = true }
             var found = FoundArticle(source: "article \(item.id)", change: change)
             found.isDraft = item.isRestricted || parents.contains(where: \.isRestricted)
             (found.anchors, found.losses) = (converted.anchors, converted.omitted)
