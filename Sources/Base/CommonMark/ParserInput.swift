@@ -10,6 +10,8 @@
 struct ParserInput {
     /// The runs of `*`, `_` and `~`, and the brackets, in one paragraph or list item.
     static let marksMax = 2_048
+    /// A table may have this many times more. Its cells are cheap, but it may turn out a paragraph.
+    private static let tableMarksFactor = 4
     /// The email addresses in one line. The parser recurses for each.
     private static let emailsMax = 64
     private static let addressesInWordMax = 4
@@ -347,9 +349,10 @@ struct ParserInput {
     }
 
     private mutating func takeMark() -> Bool {
-        marks += 1
-        if marks > Self.marksMax { bytes.append(Self.excess) }
-        return marks <= Self.marksMax
+        marks += columns > 0 ? 1 : Self.tableMarksFactor
+        let fits = marks <= Self.marksMax * Self.tableMarksFactor
+        if !fits { bytes.append(Self.excess) }
+        return fits
     }
 
     private mutating func append(_ byte: UInt8, isText: Bool) {

@@ -62,15 +62,19 @@ import Testing
         #expect(text.html().ranges(of: "[*]\n|-|").count == 2_000)
     }
 
-    @Test(arguments: [
-        (repeated("|a", 120) + "\n" + repeated("|-", 120) + "\n" + repeated("a\n", 60_000), "table cells"),
-        (repeated("|a", 200) + "\n" + repeated("|-", 200) + "\na", "columns"),
-        (repeated("*a* ", 8_000), "formatting marks"), (repeated("> ", 20) + "a", "nests"),
-        (repeated("# a\n", 60_000), "paragraphs"),
-        ("[a]: /" + repeated("a", 2_000) + "\n\n" + repeated("[a]\n\n", 2_000), "addresses"),
-        ("[a]: /" + repeated("a", 30_000) + "\n\n" + repeated("[a]\n\n", 30_000), "by reference"),
-    ])
-    func aTextBeyondALimitSaysSo(text: String, reason: String) {
+    /// The pieces of a text, each with its size in bytes, by a word of the reason.
+    static let excesses: [String: [(String, Int)]] = [
+        "table cells": [("|a", 120), ("\n", 1), ("|-", 120), ("\na", 60_000)],
+        "columns": [("|a", 200), ("\n", 1), ("|-", 200), ("\na", 2)],
+        "formatting marks": [("*a* ", 8_000)], "nests": [("> ", 20), ("a", 1)],
+        "paragraphs": [("# a\n", 60_000)],
+        "addresses": [("[a]: /", 6), ("a", 2_000), ("\n\n[a]", 2_000)],
+        "by reference": [("[a]: /", 6), ("a", 30_000), ("\n\n[a]", 30_000)],
+    ]
+
+    @Test(arguments: excesses.keys.sorted())
+    func aTextBeyondALimitSaysSo(reason: String) throws {
+        let text = try #require(Self.excesses[reason]).map { repeated($0.0, $0.1) }.joined()
         let parsed = Markdown(text)
         #expect(parsed.exceededLimit?.contains(reason) == true)
         #expect(parsed.html(hasAnchors: true).utf8.count < 1 << 20)
