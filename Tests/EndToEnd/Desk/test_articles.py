@@ -9,7 +9,8 @@ from cluster import until
 from stage import PIXEL, paste
 
 # Most of this has no button.
-TEXT = "## Lamps\n\n### Red\n\n> Mind the `fuse`\n\n```\nreset  --all\n```\n\n3. One\n   - ~~Two~~\n\n___\n\n| a | b |\n|---|---|\n\nWait."
+TEXT = "## Lamps\n\n### Red {#h_01}\n\n> Mind the `fuse`\n\n```\nreset  --all\n```\n\n3. One\n   - ~~Two~~\n\n___\n\n"
+TEXT += "{#fuses}\n\n| a | b |\n| --- | ---: |\n| **c**<br>d \\| e | [1](#h_01) |\n|  | 2 |\n\n- Off {#off}\n\nWait."
 
 
 def test_the_editor_damages_nothing_and_keeps_a_text_that_a_colleague_has_overtaken(floor, pictures):
