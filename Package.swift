@@ -122,7 +122,8 @@ let server = [
     library(
         "Sources/Server/Mail",
         uses: [
-            "CCurl", "CGMime", "COpenSSL", "CaseModel", "CommonMark", "Curl", "HTMLSyntax", "Primitives",
+            "CCurl", "CGMime", "COpenSSL", "CaseModel", "CommonMark", "Curl", "HTMLSyntax",
+            "Primitives",
             "Translations",
         ]
     ),
@@ -207,7 +208,8 @@ let programs = [
     program(
         "Sources/Programs/casectl",
         uses: [
-            "CaseAPI", "CaseClient", "CaseJSON", "CaseKnowledge", "CaseLabels", "CommonMark",
+            "CCurl", "CaseAPI", "CaseClient", "CaseJSON", "CaseKnowledge", "CaseLabels",
+            "CommonMark", "Curl",
             "Primitives", "Translations", "ArgumentParser", "Yams",
         ]
     ),
@@ -492,7 +494,9 @@ if Context.environment["CASECLUSTER_FAULTS"] == "1" {
 // build. A module is optimised, with its assertions on, only if the tests save more time than the
 // compiler spends: Mail, for one, would cost 90 s and save 55. Debug information costs a fifth of the
 // time, so it needs CASECLUSTER_DEBUG_INFO=1.
-let optimised: Set = ["BinaryCoding", "CommonMark", "DiskSimulator", "HTMLSyntax", "Primitives", "WordMatch"]
+let optimised: Set = [
+    "BinaryCoding", "CommonMark", "DiskSimulator", "HTMLSyntax", "Primitives", "WordMatch",
+]
 for target in package.targets where target.type != .system && target.type != .plugin {
     var flags =
         Context.environment["CASECLUSTER_DEBUG_INFO"] == "1" ? [] : ["-Xfrontend", "-gnone"]

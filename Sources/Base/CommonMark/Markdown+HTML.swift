@@ -48,7 +48,8 @@ extension Markdown {
             case .open(.link(let written)):
                 link = Links.whole(written, site: site, page: page)
                 guard let address = link else { break }
-                html += #"<a href="\#(Self.escapedHTML(address))" rel="noopener noreferrer"\#(target)>"#
+                html +=
+                    #"<a href="\#(Self.escapedHTML(address))" rel="noopener noreferrer"\#(target)>"#
             case .close(.link):
                 guard let address = link else { break }
                 if case .open = tokens[index - 1] { html += Self.escapedHTML(address) }
@@ -80,7 +81,8 @@ extension Markdown {
             case .close(let element): html += "</\(element.tag)>"
             case .text(let text): html += Self.escapedHTML(text)
             case .code(let text): html += "<code>\(Self.escapedHTML(text))</code>"
-            case .codeBlock(let text): html += "\(preTag)<code>\(Self.escapedHTML(text))</code></pre>"
+            case .codeBlock(let text):
+                html += "\(preTag)<code>\(Self.escapedHTML(text))</code></pre>"
             case .image(let name, let description): html += image(name, description)
             case .lineBreak: html += "<br>"
             case .rule: html += "<hr>"

@@ -84,7 +84,9 @@ extension Markdown {
             case .open(.paragraph): (words, isProse) = ("", false)
             case .text(let text), .code(let text):
                 words += text
-                isProse = isProse || !isInLink && text.unicodeScalars.contains { $0.properties.isAlphabetic }
+                isProse =
+                    isProse
+                    || !isInLink && text.unicodeScalars.contains { $0.properties.isAlphabetic }
             case .lineBreak: words += " "
             case .close(.paragraph) where isProse && lists == 0:
                 return words.utf8.split(separator: 32).map { Substring($0) }.joined(separator: " ")

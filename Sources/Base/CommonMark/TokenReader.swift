@@ -122,7 +122,9 @@ struct TokenReader {
         {
             let wordsEnd = rest[..<start].lastIndex { !$0.isBlank }
             if let wordsEnd { tokens.append(.text(ParserInput.restored(rest[...wordsEnd]))) }
-            if takeElement() { tokens.append(.anchor(ParserInput.restored(rest[(start + 1)..<end]))) }
+            if takeElement() {
+                tokens.append(.anchor(ParserInput.restored(rest[(start + 1)..<end])))
+            }
             rest = rest[(end + 1)...]
         }
         if !rest.isEmpty { tokens.append(.text(ParserInput.restored(rest))) }
@@ -173,7 +175,8 @@ struct TokenReader {
         else { return nil }
         linkBytes += safe.utf8.count
         guard linkBytes <= Self.linkBytesMax else {
-            exceededLimit = "has links whose addresses exceed \(Self.linkBytesMax >> 10) kB together"
+            exceededLimit =
+                "has links whose addresses exceed \(Self.linkBytesMax >> 10) kB together"
             return nil
         }
         return .link(safe)
@@ -190,7 +193,9 @@ struct TokenReader {
         if nests { depth += 1 }
         let element = element(of: node)
         let isTooDeep = depth > Self.depthMax && (nests || type == CMARK_NODE_ITEM)
-        if isTooDeep { exceededLimit = "nests lists and quotations more than \(Self.depthMax) deep" }
+        if isTooDeep {
+            exceededLimit = "nests lists and quotations more than \(Self.depthMax) deep"
+        }
         guard let element, !isTooDeep, takeElement() else {
             let isBlock = type == CMARK_NODE_PARAGRAPH || type == CMARK_NODE_HEADING
             return ends.append(isBlock ? .lineBreak : nil)

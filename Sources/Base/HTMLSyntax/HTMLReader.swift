@@ -137,7 +137,11 @@ package struct HTMLReader {
 
     /// Reads a tag's attributes in one pass. As in browsers, the first of a name counts.
     /// `names` are lowercase, of at most 8 bytes. A value is cut after `bytesMax` bytes of source.
-    package func attributes(of tag: ArraySlice<UInt8>, named names: Set<String>, bytesMax: Int) -> [String: String] {
+    package func attributes(
+        of tag: ArraySlice<UInt8>,
+        named names: Set<String>,
+        bytesMax: Int
+    ) -> [String: String] {
         var found: [String: String] = [:]
         var rest = tag.drop { !$0.isBlank }.drop(while: \.isBlank)
         while !rest.isEmpty, mayDo(.attribute) {

@@ -19,6 +19,9 @@ def test_the_editor_damages_nothing_and_keeps_a_text_that_a_colleague_has_overta
     page.goto(f"{node.address}/articles/lamp/edit")
     editor = page.get_by_role("textbox", name="Text", exact=True)
     expect(editor.locator("h3")).to_have_text("Red")
+    editor.get_by_role("cell", name="2").click()
+    page.keyboard.press("End")
+    page.keyboard.type("\nf")
     editor.press("Control+End")
     page.keyboard.type("\n## Then\n- Change the **fuse**.")
     node.ctl("article", "set", "lamp", "--text", "Change the bulb.")
@@ -27,7 +30,7 @@ def test_the_editor_damages_nothing_and_keeps_a_text_that_a_colleague_has_overta
     pictures(eva, "article-editor")
     page.locator("main button.primary").click()
     eva.see("Version 3", ".versions")
-    assert node.ctl("article", "show", "lamp")[0]["text"] == f"{TEXT}\n\n## Then\n\n- Change the **fuse**."
+    assert node.ctl("article", "show", "lamp")[0]["text"] == TEXT.replace("| 2 |", "| 2 |\n| f |  |") + "\n\n## Then\n\n- Change the **fuse**."
 
 
 def test_an_image_goes_from_the_editor_into_an_article_and_from_there_into_a_reply(floor, pictures):

@@ -54,7 +54,9 @@ enum Escapes {
         var (rest, bytes): (ArraySlice<UInt8>, [UInt8]) = (address, [])
         while let byte = rest.popFirst() {
             if byte == 38, rest.starts(with: "amp;".utf8) { rest = rest.dropFirst(4) }
-            bytes.append(byte == 92 && rest.first?.isPunctuation == true ? rest.removeFirst() : byte)
+            bytes.append(
+                byte == 92 && rest.first?.isPunctuation == true ? rest.removeFirst() : byte
+            )
         }
         return String(decoding: bytes, as: UTF8.self)
     }

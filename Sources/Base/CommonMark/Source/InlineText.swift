@@ -37,7 +37,9 @@ struct InlineText {
     var hasWords: Bool { lines.joined().contains { Self.isWordOrSign($0.content) } }
 
     var isBold: Bool {
-        lines.joined().allSatisfy { $0.style.marks.contains(.bold) || $0.content == .character(" ") }
+        lines.joined().allSatisfy {
+            $0.style.marks.contains(.bold) || $0.content == .character(" ")
+        }
     }
 
     /// Each run of white space becomes one space, as in a browser.
@@ -66,7 +68,9 @@ struct InlineText {
     /// The lines as Markdown, without empty ones at the end.
     var markdown: [String] {
         var written = lines.map { line in
-            Self.runs(of: Self.trimmed(line[...])) { $0.link?.number }.reduce(into: "") { text, run in
+            Self.runs(of: Self.trimmed(line[...])) { $0.link?.number }.reduce(into: "") {
+                text,
+                run in
                 guard let link = run.first?.style.link, case let words = Self.trimmed(run),
                     !words.isEmpty
                 else { return text += Self.marked(run) }
@@ -84,7 +88,10 @@ struct InlineText {
         return written
     }
 
-    private static func runs<Key: Equatable>(of items: ArraySlice<Item>, by key: (Style) -> Key)
+    private static func runs<Key: Equatable>(
+        of items: ArraySlice<Item>,
+        by key: (Style) -> Key
+    )
         -> [ArraySlice<Item>]
     {
         var (runs, rest): ([ArraySlice<Item>], ArraySlice<Item>) = ([], items)
@@ -106,7 +113,11 @@ struct InlineText {
     ///
     /// Markdown ignores a mark that has a space inside it, or punctuation inside and a letter outside,
     /// as in `**Note:**this`. Such characters therefore move out.
-    private static func marked(_ items: ArraySlice<Item>, _ range: Range<Int>? = nil, marks: ArraySlice<Mark> = Mark.allCases[...])
+    private static func marked(
+        _ items: ArraySlice<Item>,
+        _ range: Range<Int>? = nil,
+        marks: ArraySlice<Mark> = Mark.allCases[...]
+    )
         -> String
     {
         let range = range ?? items.indices
@@ -134,7 +145,8 @@ struct InlineText {
         var (text, scalars): (String, [Unicode.Scalar]) = ("", [])
         for item in items {
             switch item.content {
-            case .character(let scalar) where item.style.isMarkdown: text.unicodeScalars.append(scalar)
+            case .character(let scalar) where item.style.isMarkdown:
+                text.unicodeScalars.append(scalar)
             case .character(let scalar): scalars.append(scalar)
             case .markup(let markup):
                 text += Escapes.text(scalars) + markup

@@ -14,7 +14,11 @@ extension Markdown {
     /// its text. An id stays, as `{#id}`, if it is a heading's or an `a`'s, if the document links to
     /// it, or if it is in `linkedIDs`. With `isMarkdown`, the HTML is a piece of a Markdown file, and
     /// its text outside code is Markdown already.
-    package static func converting(html: String, linkedIDs: Set<String> = [], isMarkdown: Bool = false) -> Conversion {
+    package static func converting(
+        html: String,
+        linkedIDs: Set<String> = [],
+        isMarkdown: Bool = false
+    ) -> Conversion {
         let document = HTMLNode.document(html)
         let own = document.elements(["a"]).compactMap { $0.attributes["href"] }
             .filter { $0.utf8.first == UInt8(ascii: "#") }
@@ -286,14 +290,18 @@ private struct HTMLConverter {
         let start = Int(UInt16(node.attributes["start"] ?? "") ?? 1)
         // Only a list from 1 can begin directly below a paragraph.
         let isTight = items.allSatisfy { item in
-            item.dropFirst().allSatisfy { $0.listSign != nil && ["- ", "* ", "1."].contains($0.text.prefix(2)) }
+            item.dropFirst().allSatisfy {
+                $0.listSign != nil && ["- ", "* ", "1."].contains($0.text.prefix(2))
+            }
         }
         let gap = isTight ? "\n" : "\n\n"
         let written = items.enumerated().map { index, item -> String in
             let mark = (node.name == "ol" ? "\(start + index)" : "") + sign + " "
             let indent = String(repeating: " ", count: mark.count)
             let lines = Self.lines(item.map(\.text).joined(separator: gap)).enumerated()
-            return lines.map { $1.isEmpty ? "" : ($0 == 0 ? mark : indent) + $1 }.joined(separator: "\n")
+            return lines.map { $1.isEmpty ? "" : ($0 == 0 ? mark : indent) + $1 }.joined(
+                separator: "\n"
+            )
         }
         blocks.append(Block(text: written.joined(separator: gap), listSign: sign))
     }
@@ -323,7 +331,9 @@ private struct HTMLConverter {
                 let height = Int(UInt16(cell.attributes["rowspan"] ?? "") ?? 1)
                 hasSpans = hasSpans || width > 1 || height > 1
                 for column in 0..<max(1, min(width, ParserInput.columnsMax - cells.count)) {
-                    if cells.count < ParserInput.columnsMax { covered[cells.count] = rows.count + height }
+                    if cells.count < ParserInput.columnsMax {
+                        covered[cells.count] = rows.count + height
+                    }
                     cells.append(column == 0 ? text : "")
                 }
             }

@@ -84,12 +84,17 @@ extension Markdown {
 
     /// Says for each candidate that is an address whether an image has it. The parser tells no
     /// reliable position within a paragraph, so it reads a copy with a number in each one's place.
-    private static func kinds(of candidates: [AddressScanner.Candidate], in source: [UInt8])
+    private static func kinds(
+        of candidates: [AddressScanner.Candidate],
+        in source: [UInt8]
+    )
         -> [Int: Bool]
     {
         let stem = "https://candidate.invalid/"
         let edits = candidates.enumerated().map { (range: $1.address, text: "\(stem)\($0)") }
-        let document = TokenReader.parse(ParserInput(replacing(edits, in: source), isMessage: false))
+        let document = TokenReader.parse(
+            ParserInput(replacing(edits, in: source), isMessage: false)
+        )
         defer { cmark_node_free(document) }
         let walk = cmark_iter_new(document)
         defer { cmark_iter_free(walk) }
@@ -104,7 +109,10 @@ extension Markdown {
         return kinds
     }
 
-    private static func replacing(_ edits: [(range: Range<Int>, text: String)], in source: [UInt8])
+    private static func replacing(
+        _ edits: [(range: Range<Int>, text: String)],
+        in source: [UInt8]
+    )
         -> String
     {
         var (result, position): ([UInt8], Int) = ([], 0)
@@ -158,12 +166,15 @@ private enum AddressScanner {
                     ? .reference : .inline(opening: opening, end: close.map { start..<($0 + 1) })
                 found.append(Candidate(form: form, address: address, whole: whole))
                 index = whole.upperBound
-            case "h" where ["http://", "https://"].contains { source[start...].starts(with: $0.utf8) }:
+            case "h"
+            where ["http://", "https://"].contains { source[start...].starts(with: $0.utf8) }:
                 var word = source[start...].prefix { $0 > 32 && !"<>[]|`".utf8.contains($0) }
                 index = word.endIndex
                 let isQuoted = source[..<start].last == 60 && source[index...].first == 62
                 let signs = word.contains(40) ? "?!.,:;*_~'\"" : "?!.,:;*_~'\")"
-                while !isQuoted, let last = word.last, signs.utf8.contains(last) { word.removeLast() }
+                while !isQuoted, let last = word.last, signs.utf8.contains(last) {
+                    word.removeLast()
+                }
                 let whole = isQuoted ? (start - 1)..<(index + 1) : word.indices
                 found.append(Candidate(form: .bare, address: word.indices, whole: whole))
             default: break
@@ -180,7 +191,9 @@ private enum AddressScanner {
         while index < rest.endIndex {
             let byte = rest[index]
             if isQuoted, byte == 62 { return (start..<index, (start - 1)..<(index + 1)) }
-            if isQuoted ? byte == 10 || byte == 60 : byte <= 32 || byte == 41 && depth == 0 { break }
+            if isQuoted ? byte == 10 || byte == 60 : byte <= 32 || byte == 41 && depth == 0 {
+                break
+            }
             depth += byte == 40 ? 1 : byte == 41 ? -1 : 0
             index += byte == 92 && rest[(index + 1)...].first?.isPunctuation == true ? 2 : 1
         }

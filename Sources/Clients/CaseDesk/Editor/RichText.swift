@@ -19,7 +19,9 @@ struct RichText {
     /// Returns Markdown as the HTML that the editor reads. `images` are the names of its pictures.
     func markup(of text: String, images: [String] = []) -> String {
         guard !text.isEmpty else { return "" }
-        return (hasHeadings ? Markdown(text) : Markdown(message: text, images: images)).html(hasAnchors: hasHeadings)
+        return (hasHeadings ? Markdown(text) : Markdown(message: text, images: images)).html(
+            hasAnchors: hasHeadings
+        )
     }
 
     /// The attribute from which a script inserts a message's Markdown into an editor.

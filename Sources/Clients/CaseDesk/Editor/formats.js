@@ -108,6 +108,22 @@ export function leaveBlock({ area }) {
   return true;
 }
 
+// Enter at the end of a table's row adds a row, and in an empty row removes it and leads out of the table. No command does
+// either. Returns true if it did.
+export function addRow({ area }) {
+  const row = around(area, "tr"), rest = getSelection().getRangeAt(0).cloneRange();
+  if (!row || !rest.collapsed) return false;
+  const table = row.closest("table"), isEmpty = !row.textContent.trim() && !row.querySelector("img");
+  rest.setEndAfter(row);
+  if (!isEmpty && (around(area, "td, th").nextElementSibling || String(rest).trim())) return false;
+  const next = isEmpty ? make("div", {}, make("br")) : make("tr", {}, ...[...row.cells].map(({ align }) => make("td", { align }, make("br"))));
+  (isEmpty ? table : row).after(next);
+  if (isEmpty) (table.rows.length > 1 ? row : table).remove();
+  getSelection().collapse(isEmpty ? next : next.firstChild, 0);
+  area.dispatchEvent(new InputEvent("input", { bubbles: true }));
+  return true;
+}
+
 // Links
 
 // Completes an address as people type it.

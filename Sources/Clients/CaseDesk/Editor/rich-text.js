@@ -7,7 +7,7 @@ import { make } from "../Components/strip.js";
 import { fetchWhole, track } from "../Frame/pending.js";
 import { blocksOfEditor, blocksOfPaste, blocksOfServer, htmlOf, isBlank, line, linesOf, safeAddress } from "./blocks.js";
 import { command, isCommanded, lineBefore, put, selectBack } from "./caret.js";
-import { formatByKey, formatTyped, leaveBlock, link, showFormats } from "./formats.js";
+import { addRow, formatByKey, formatTyped, leaveBlock, link, showFormats } from "./formats.js";
 import { addressesIn, markdownOf } from "./markdown.js";
 import { fileOf, isArticleImage, isPicture, load, namesIn, takeFile, upload } from "./pictures.js";
 
@@ -176,7 +176,7 @@ class RichText extends HTMLElement {
   #allows({ inputType: type, data }) {
     if (this.field.readOnly || type === "historyUndo" && this.#isAtStart) return false;
     if (type === "insertText" && data?.length === 1 && !this.#isSource) return !formatTyped(this, data);
-    if (type === "insertParagraph") return !leaveBlock(this);
+    if (type === "insertParagraph") return !addRow(this) && !leaveBlock(this);
     // Markdown has no underline, color or alignment.
     return !type.startsWith("format") || /Bold|Italic|StrikeThrough|Remove/.test(type);
   }

@@ -5,13 +5,18 @@ import CommonMark
 extension ArticleCommand {
     struct Import: SessionCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Add or update articles from Markdown files, or from a TSV file.",
+            abstract: "Add or update articles from Markdown files, Zendesk, or a TSV file.",
             discussion: """
                 A Markdown file is one article, named after the file. The folder may be a site of \
                 Jekyll, Hugo, Docusaurus, MkDocs, GitBook or the like: name its repository or its \
                 folder of pages. Images, links between articles, categories and order come along. \
                 Front matter may give title, slug, category, position, language, draft, public, \
                 ai_approved and a list of questions. A draft is always internal.
+
+                A Zendesk help center is named by its address, such as \
+                https://help.example.com/hc/en-us, or by a .json file or a folder with saved \
+                responses of its API. Its published articles arrive public, unless you add \
+                --no-public. A draft, or an article with a user segment, is always internal.
 
                 A TSV file has the header "topic", a tab, and "text". Each topic is one article, \
                 and its rows are example questions. If no topic has more than one row, the rows \
@@ -26,7 +31,10 @@ extension ArticleCommand {
         )
 
         @Argument(
-            help: "A folder of .md files, one such file, or a TSV file (- for standard input)."
+            help: """
+                A folder of .md files, one such file, a Zendesk help center, or a TSV file (- for \
+                standard input).
+                """
         )
         var file: String
 
@@ -43,6 +51,7 @@ extension ArticleCommand {
         var fetchImages = false
 
         @Flag(help: "Say what would be imported and lost, and change nothing.") var dryRun = false
+        @OptionGroup var zendesk: ZendeskSite.Options
         @OptionGroup var switches: Switches
         @OptionGroup var global: GlobalOptions
 
@@ -53,6 +62,7 @@ extension ArticleCommand {
         }
 
         private func source() async throws -> any ArticleSource {
+            if ZendeskSite.matches(file) { return try await ZendeskSite(file, zendesk) }
             if Files.isDirectory(file) || SiteFolder.isMarkdown(file) {
                 let site = try MarkdownSite(
                     file,

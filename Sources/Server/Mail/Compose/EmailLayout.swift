@@ -94,7 +94,9 @@ package struct EmailLayout: Sendable {
         case .text(let text, _): Markdown(message: text).plainText(site: site)
         case .plain(let text), .heading(let text), .note(let text): text
         case .article(let title, let url, let text):
-            [title, url ?? "", Markdown(text).plainText(site: site, page: url ?? "")].filter { !$0.isEmpty }.joined(
+            [title, url ?? "", Markdown(text).plainText(site: site, page: url ?? "")].filter {
+                !$0.isEmpty
+            }.joined(
                 separator: "\n"
             )
         case .link(let link): "\(link.label):\n\(link.url)"
@@ -195,7 +197,8 @@ package struct EmailLayout: Sendable {
         case .article(let title, let url, let text):
             let name = Self.lines(title)
             let link = url.flatMap(HTMLEscape.linkAttributes).map { "<a\($0)>\(name)</a>" }
-            return Self.div(link ?? name, "font-weight:600") + html(of: Markdown(text), page: url ?? "", &pictures)
+            return Self.div(link ?? name, "font-weight:600")
+                + html(of: Markdown(text), page: url ?? "", &pictures)
         case .plain(let text): return Self.div(Self.lines(text))
         case .heading(let text): return Self.div(Self.lines(text), "font-weight:600")
         case .note(let text): return Self.div(Self.lines(text), isSoft: true)
@@ -238,7 +241,11 @@ package struct EmailLayout: Sendable {
     }
 
     /// The renderer has escaped every `<` of the text, so the searches match only real tags.
-    private func html(of markdown: Markdown, page: String = "", _ pictures: inout Set<Int>) -> String {
+    private func html(
+        of markdown: Markdown,
+        page: String = "",
+        _ pictures: inout Set<Int>
+    ) -> String {
         var html = markdown.html(site: site, page: page)
         for (tag, style) in Self.textStyles {
             html = html.replacingOccurrences(of: "<\(tag)", with: "<\(tag) style=\"\(style)\"")

@@ -5,7 +5,8 @@ import Testing
 
 @Suite(.short) struct ArticleMarkupTests {
     static let digest = String(repeating: "ab", count: 32)
-    static let table = "| Plan | Price |\n|:--|--:|\n| **One**<br>`a\\|b` | 5 |\n| Two | 7 | a year |"
+    static let table =
+        "| Plan | Price |\n|:--|--:|\n| **One**<br>`a\\|b` | 5 |\n| Two | 7 | a year |"
 
     @Test func aTableHasHeadersAndAlignmentAndLosesNoCell() {
         let html = """
@@ -24,10 +25,13 @@ import Testing
     }
 
     @Test func headingsHaveUniqueAnchorsAndSkipNoLevel() {
-        let text = Markdown("# What's `new`?\n#### Åter & igen {#h_01}\n# What's new\n\nA {#_b_}\n\n`{#c}` \\{#d}")
+        let text = Markdown(
+            "# What's `new`?\n#### Åter & igen {#h_01}\n# What's new\n\nA {#_b_}\n\n`{#c}` \\{#d}"
+        )
         #expect(text.headings.map(\.anchor) == ["whats-new", "åter--igen", "whats-new-1"])
         #expect(text.anchors == ["whats-new", "åter--igen", "whats-new-1", "h_01", "_b_"])
-        let heading = #"<h3 id="åter--igen">Åter &amp; igen<span id="h_01" data-anchor></span></h3>"#
+        let heading =
+            #"<h3 id="åter--igen">Åter &amp; igen<span id="h_01" data-anchor></span></h3>"#
         #expect(text.html(hasAnchors: true).contains(heading))
         #expect(!text.html().contains("id=") && text.plainText().hasSuffix("A\n\n{#c} {#d}"))
     }
@@ -36,27 +40,36 @@ import Testing
         let text = Markdown("[Up](#top)")
         #expect(text.html(hasAnchors: true) == ##"<p><a href="#top">Up</a></p>"##)
         #expect(text.html() == "<p>Up</p>" && text.plainText() == "Up")
-        #expect(text.html(site: "https://a.se", page: "/help/b").contains("\"https://a.se/help/b#top\""))
-        #expect(text.plainText(site: "https://a.se", page: "/help/b") == "Up (https://a.se/help/b#top)")
+        #expect(
+            text.html(site: "https://a.se", page: "/help/b").contains("\"https://a.se/help/b#top\"")
+        )
+        #expect(
+            text.plainText(site: "https://a.se", page: "/help/b") == "Up (https://a.se/help/b#top)"
+        )
     }
 
     @Test func onlyAnImageOfTheHelpCenterIsShown() {
         let path = Markdown.imageFolder + Self.digest
         let text = Markdown("![A \"b\"](\(path)) ![c](\(path)/../x) ![d](https://a.se\(path))")
-        #expect(text.html().hasPrefix(#"<p><img src="\#(path)" alt="A &quot;b&quot;" loading="lazy">"#))
+        #expect(
+            text.html().hasPrefix(#"<p><img src="\#(path)" alt="A &quot;b&quot;" loading="lazy">"#)
+        )
         #expect(text.html().ranges(of: "<img").count == 1 && text.imageDigests == [Self.digest])
         #expect(Markdown("[![](\(path))](/help/a)").html().contains(#"alt="/help/a""#))
     }
 
     @Test func theFirstParagraphIsProse() {
-        let text = "# A\n\n![b](/help/images/\(Self.digest))\n\n- c\n\n[d](#a)\n\nRead\n[this](#a).\n\nMore"
+        let text =
+            "# A\n\n![b](/help/images/\(Self.digest))\n\n- c\n\n[d](#a)\n\nRead\n[this](#a).\n\nMore"
         #expect(Markdown(text).firstParagraph == "Read this.")
     }
 
     @Test func aLargeArticleIsShownWhole() {
         let rows = (0..<400).map { "| **\($0)** | a\($0)@example.com | [see][ref] |\n" }.joined()
         let code = "```\n" + repeated("[*]\n|-|\n", 16_000) + "```\n\n"
-        let text = Markdown("|a|b|c|\n|-|-|-|\n\(rows)\n\(code)" + repeated("Words.\n\n", 24_000) + "[ref]: /help/a")
+        let text = Markdown(
+            "|a|b|c|\n|-|-|-|\n\(rows)\n\(code)" + repeated("Words.\n\n", 24_000) + "[ref]: /help/a"
+        )
         #expect(text.exceededLimit == nil)
         #expect(text.html().ranges(of: "<a href").count == 800)
         #expect(text.html().ranges(of: "[*]\n|-|").count == 2_000)

@@ -78,7 +78,8 @@ import Testing
     @Test(arguments: [
         ">", "- ", "[", "![l", "*a **a ", "*t _t*_ ", "[a](<b", "[a](", "](<?", "](<!A ", "<!--",
         "`a``", "[a]", "\u{301}", "http://", "_www.", ")", "a@b.c ", "~~a ", "|a\n|-\n",
-        "> > > > > > > > a\n\n", "|", "a|b\n:-\n", "2. *t _t*_\n", "![[]()", "](a(", "[a]: b\n", "{#a}",
+        "> > > > > > > > a\n\n", "|", "a|b\n:-\n", "2. *t _t*_\n", "![[]()", "](a(", "[a]: b\n",
+        "{#a}",
     ])
     func costAndOutputGrowWithTheSize(piece: String) {
         let start = "[a]: https://x.example/\(repeated("a", 1_000))\n\nhttp://a.b/"

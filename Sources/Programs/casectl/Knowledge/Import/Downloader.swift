@@ -45,11 +45,15 @@ final class Downloader: Sendable {
                 throw Failure(.notPermitted, "the server refuses access (HTTP \(response.status))")
             case 404, 410: throw Failure(.notFound, "not found (HTTP \(response.status))")
             default:
-                let seconds = response.retryAfterSeconds > 0 ? response.retryAfterSeconds : min(1 << retries, 60)
+                let seconds =
+                    response.retryAfterSeconds > 0
+                    ? response.retryAfterSeconds : min(1 << retries, 60)
                 guard [429, 502, 503, 504].contains(response.status), retries < retriesMax,
                     seconds <= Self.waitSecondsMax
                 else { throw Failure(.unavailable, "the server answers HTTP \(response.status)") }
-                if seconds > 5 { Terminal.note("casectl: the server is busy; waiting \(seconds) s") }
+                if seconds > 5 {
+                    Terminal.note("casectl: the server is busy; waiting \(seconds) s")
+                }
                 retries += 1
                 do { try await Task.sleep(for: .seconds(seconds)) } catch {
                     throw Failure(.unavailable, "interrupted")
@@ -72,12 +76,19 @@ final class Downloader: Sendable {
         if let credentials, lowercase.utf8.starts(with: (credentials.origin + "/").utf8) {
             headers.append("authorization: \(credentials.authorization)")
         }
-        let (code, status, body) = Curl.request(handle, headers: headers, body: [], bytesMax: bytesMax)
+        let (code, status, body) = Curl.request(
+            handle,
+            headers: headers,
+            body: [],
+            bytesMax: bytesMax
+        )
         guard code != CURLE_WRITE_ERROR else {
             throw Failure(.badInput, "is larger than \(bytesMax >> 20) MB")
         }
         guard code == CURLE_OK else {
-            let isLasting = [CURLE_COULDNT_RESOLVE_HOST, CURLE_COULDNT_CONNECT, CURLE_OPERATION_TIMEDOUT]
+            let isLasting = [
+                CURLE_COULDNT_RESOLVE_HOST, CURLE_COULDNT_CONNECT, CURLE_OPERATION_TIMEDOUT,
+            ]
             if status == 0, isLasting.contains(code) {
                 unreachable.withLock { $0[host] = Curl.reason(code) }
             }

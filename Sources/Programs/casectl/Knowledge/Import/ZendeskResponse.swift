@@ -61,7 +61,11 @@ struct ZendeskResponse {
     ///
     /// Zendesk names the next page on its own domain, also for a help center that has another. That
     /// would not get the credentials, so each page comes from `origin`.
-    mutating func addList(_ path: String, at origin: String, with downloader: Downloader)
+    mutating func addList(
+        _ path: String,
+        at origin: String,
+        with downloader: Downloader
+    )
         async throws(Failure)
     {
         var (next, seen): (String?, Set<String>) = (path, [])
@@ -75,13 +79,13 @@ struct ZendeskResponse {
                 let hints = error.status == .notPermitted ? [hint] : []
                 throw Failure(error.status, "\(origin)\(path): \(error)", hints: hints)
             }
-            next = try add(bytes, from: origin + path).map { WebAddress($0).rest }
+            next = try add(bytes, from: origin + path).map { SplitAddress($0).rest }
         }
     }
 }
 
 /// An address in two parts.
-struct WebAddress {
+struct SplitAddress {
     /// `scheme://host[:port]` in lowercase. Empty for a path.
     let origin: String
     /// The path and the query. Begins with `/`.

@@ -18,14 +18,17 @@ struct ZendeskSite: ArticleSource {
         @Option(help: ArgumentHelp("The Zendesk user who uses the token.", valueName: "email"))
         var zendeskEmail: String?
 
-        fileprivate func credentials(for site: WebAddress) throws(Failure) -> Downloader.Credentials? {
+        fileprivate func credentials(
+            for site: SplitAddress
+        ) throws(Failure) -> Downloader.Credentials? {
             guard let zendeskTokenFile else {
                 guard zendeskEmail == nil else {
                     throw Failure(.usage, "--zendesk-email needs --zendesk-token-file")
                 }
                 return nil
             }
-            let isLocal = site.host.wholeMatch(of: #/(?:localhost|127\.0\.0\.1|\[::1\])(?::\d+)?/#) != nil
+            let isLocal =
+                site.host.wholeMatch(of: #/(?:localhost|127\.0\.0\.1|\[::1\])(?::\d+)?/#) != nil
             guard site.origin.hasPrefix("https://") || isLocal else {
                 throw Failure(.usage, "--zendesk-token-file needs the help center's https address")
             }
@@ -51,7 +54,8 @@ struct ZendeskSite: ArticleSource {
     /// True for a web address, a JSON file, and a folder with a JSON file of articles.
     static func matches(_ argument: String) -> Bool {
         guard Files.isDirectory(argument) else {
-            return argument.lowercased().hasSuffix(".json") || !WebAddress(argument).origin.isEmpty
+            return argument.lowercased().hasSuffix(".json")
+                || !SplitAddress(argument).origin.isEmpty
         }
         // Any other folder is read as Markdown, which reports a folder that can't be read.
         return ((try? files(at: argument)) ?? []).contains { path in
@@ -62,12 +66,17 @@ struct ZendeskSite: ArticleSource {
     }
 
     init(_ argument: String, _ options: Options) async throws(Failure) {
-        let site = WebAddress(argument)
-        (origin, downloader) = (site.origin, Downloader(credentials: try options.credentials(for: site)))
+        let site = SplitAddress(argument)
+        (origin, downloader) = (
+            site.origin, Downloader(credentials: try options.credentials(for: site))
+        )
         var response = ZendeskResponse()
         if origin.isEmpty {
             for path in try Self.files(at: argument) {
-                try response.add(try Files.read(path, bytesMax: ZendeskResponse.bytesMax), from: path)
+                try response.add(
+                    try Files.read(path, bytesMax: ZendeskResponse.bytesMax),
+                    from: path
+                )
             }
         } else {
             let locale = Self.locale(in: site).map { "\($0)/" } ?? ""
@@ -76,13 +85,17 @@ struct ZendeskSite: ArticleSource {
                 try await response.addList(path, at: origin, with: downloader)
             }
         }
-        guard !response.articles.isEmpty else { throw Failure(.badInput, "\(argument): has no articles") }
+        guard !response.articles.isEmpty else {
+            throw Failure(.badInput, "\(argument): has no articles")
+        }
         // A help center that asks everybody to sign in says so in none of its articles.
         var isOpen = true
         if options.zendeskTokenFile != nil {
             let list = origin + "/api/v2/help_center/articles.json?per_page=1"
             isOpen = (try? await Downloader().get(list, bytesMax: ZendeskResponse.bytesMax)) != nil
-            if !isOpen { Terminal.note("casectl: \(origin) needs a sign-in, so only --public publishes") }
+            if !isOpen {
+                Terminal.note("casectl: \(origin) needs a sign-in, so only --public publishes")
+            }
         }
         read(response, isOpen: isOpen)
     }
@@ -94,9 +107,11 @@ struct ZendeskSite: ArticleSource {
     }
 
     /// The folder after `hc` or `help_center`, such as `en-us`.
-    private static func locale(in address: WebAddress) -> String? {
+    private static func locale(in address: SplitAddress) -> String? {
         let folder = address.folders.drop { $0 != "hc" && $0 != "help_center" }.dropFirst().first
-        return folder?.lowercased().wholeMatch(of: #/[a-z]{2,3}(?:-[a-z0-9]+)*/#).map { String($0.output) }
+        return folder?.lowercased().wholeMatch(of: #/[a-z]{2,3}(?:-[a-z0-9]+)*/#).map {
+            String($0.output)
+        }
     }
 
     private mutating func read(_ response: ZendeskResponse, isOpen: Bool) {
@@ -108,23 +123,29 @@ struct ZendeskSite: ArticleSource {
                 translations?.first { $0.locale == article.locale } ?? translations?.first
             }
             var (found, next): ([Item], UInt64?) = ([], article.sectionId)
-            while let section = own(next.flatMap { sections[$0] }), found.count < Article.categoryLevelsMax {
+            while let section = own(next.flatMap { sections[$0] }),
+                found.count < Article.categoryLevelsMax
+            {
                 found.insert(section, at: 0)
                 next = section.parentSectionId
             }
-            return [own(found.first?.categoryId.flatMap { categories[$0] })].compactMap(\.self) + found
+            return [own(found.first?.categoryId.flatMap { categories[$0] })].compactMap(\.self)
+                + found
         }
         var seen: Set<String> = []
-        let placed = response.articles.filter { seen.insert("\($0.id) \($0.locale ?? "")").inserted }
-            .map { article -> (item: Item, parents: [Item], order: [Int]) in
-                let parents = parents(of: article)
-                // A section's own articles stand before its subsections.
-                let above = parents.flatMap { [1, $0.position ?? 0, Int(clamping: $0.id)] }
-                return (article, parents, above + [0, article.position ?? 0])
-            }
-            .sorted { $0.order.lexicographicallyPrecedes($1.order) }
+        let placed = response.articles.filter {
+            seen.insert("\($0.id) \($0.locale ?? "")").inserted
+        }
+        .map { article -> (item: Item, parents: [Item], order: [Int]) in
+            let parents = parents(of: article)
+            // A section's own articles stand before its subsections.
+            let above = parents.flatMap { [1, $0.position ?? 0, Int(clamping: $0.id)] }
+            return (article, parents, above + [0, article.position ?? 0])
+        }
+        .sorted { $0.order.lexicographicallyPrecedes($1.order) }
         items = placed.map(\.item)
-        hosts = Set((items.compactMap(\.htmlUrl) + [origin]).map { WebAddress($0).host }).subtracting([""])
+        hosts = Set((items.compactMap(\.htmlUrl) + [origin]).map { SplitAddress($0).host })
+            .subtracting([""])
         let linkedIDs = Self.fragments(in: items)
         for (index, (item, parents, _)) in placed.enumerated() {
             let title = item.title ?? item.name ?? ""
@@ -132,9 +153,13 @@ struct ZendeskSite: ArticleSource {
             var change = ArticleChange(name: Article.name(for: title), defaultTitle: title)
             (change.title, change.text, change.externalID) = (title, converted.text, "\(item.id)")
             (change.language, change.position) = (item.locale.map(Self.language), UInt32(index + 1))
-            let names = parents.compactMap(\.name).map { $0.replacing(Article.categorySeparator, with: "/").trimmed }
-                .filter { !$0.isEmpty }.prefix(Article.categoryLevelsMax)
-            if !names.isEmpty { change.category = names.joined(separator: Article.categorySeparator) }
+            let names = parents.compactMap(\.name).map {
+                $0.replacing(Article.categorySeparator, with: "/").trimmed
+            }
+            .filter { !$0.isEmpty }.prefix(Article.categoryLevelsMax)
+            if !names.isEmpty {
+                change.category = names.joined(separator: Article.categorySeparator)
+            }
             if isOpen { change.isPublic = true }
             var found = FoundArticle(source: "article \(item.id)", change: change)
             found.isDraft = item.isRestricted || parents.contains(where: \.isRestricted)
@@ -146,7 +171,9 @@ struct ZendeskSite: ArticleSource {
 
     /// Everything that follows a `#` in an attribute. The ids among them must stay.
     private static func fragments(in items: [Item]) -> Set<String> {
-        let pieces = items.flatMap { ($0.body ?? "").utf8.split(separator: UInt8(ascii: "#")).dropFirst() }
+        let pieces = items.flatMap {
+            ($0.body ?? "").utf8.split(separator: UInt8(ascii: "#")).dropFirst()
+        }
         return Set(pieces.map { String(Substring($0.prefix(256).prefix { $0 != 34 && $0 != 39 })) })
     }
 
@@ -159,14 +186,14 @@ struct ZendeskSite: ArticleSource {
     /// Makes an address absolute, as a browser on the article's old page would.
     private func whole(_ address: String, in article: Int) -> String {
         let page = items[article].htmlUrl ?? (origin.isEmpty ? nil : origin + "/hc/articles/")
-        guard WebAddress(address).origin.isEmpty, let base = page.flatMap({ URL(string: $0) })
+        guard SplitAddress(address).origin.isEmpty, let base = page.flatMap({ URL(string: $0) })
         else { return address }
         return URL(string: address, relativeTo: base)?.absoluteString ?? address
     }
 
     func target(of address: String, in article: Int) -> LinkTarget {
         let whole = whole(address, in: article)
-        let parts = WebAddress(whole)
+        let parts = SplitAddress(whole)
         let isOwn = hosts.contains(parts.host)
         // An id is unique in all of Zendesk, so it also identifies a link to a former domain.
         if isOwn || parts.folders.first == "hc",
@@ -178,22 +205,30 @@ struct ZendeskSite: ArticleSource {
         }
         if isOwn {
             let isHome = parts.folders.count <= (Self.locale(in: parts) == nil ? 1 : 2)
-            return isHome && parts.folders.first ?? "hc" == "hc" ? .address("/help") : .oldSite(whole)
+            return isHome && parts.folders.first ?? "hc" == "hc"
+                ? .address("/help") : .oldSite(whole)
         }
-        let isLink = ["http://", "https://", "mailto:", "tel:"].contains { whole.lowercased().hasPrefix($0) }
+        let isLink = ["http://", "https://", "mailto:", "tel:"].contains {
+            whole.lowercased().hasPrefix($0)
+        }
         return isLink ? .address(whole) : .missing
     }
 
     func image(at address: String, in article: Int) async throws(Failure) -> [UInt8] {
         if address.hasPrefix("data:"), let comma = address.firstIndex(of: ",") {
             let digits = String(address[comma...].dropFirst()).replacing("%20", with: "")
-            guard let data = Data(base64Encoded: digits) else { throw Failure(.badInput, "is not base64") }
+            guard let data = Data(base64Encoded: digits) else {
+                throw Failure(.badInput, "is not base64")
+            }
             return Array(data)
         }
         let whole = whole(address, in: article)
-        let parts = WebAddress(whole)
+        let parts = SplitAddress(whole)
         // A restricted article's images need the credentials, which only `origin` gets.
         let isOwn = !origin.isEmpty && hosts.contains(parts.host) && parts.folders.first == "hc"
-        return try await downloader.get(isOwn ? origin + parts.rest : whole, bytesMax: ArticleImage.bytesMax)
+        return try await downloader.get(
+            isOwn ? origin + parts.rest : whole,
+            bytesMax: ArticleImage.bytesMax
+        )
     }
 }
