@@ -1,6 +1,8 @@
 /// The values of `Webhook.events`. A change that fits several is named for the first.
 public enum WebhookEventType: String, CaseIterable, Sendable {
     case created = "case.created"
+    /// A trigger notifies this webhook, which gets the event whatever its `events` are.
+    case triggered = "case.triggered"
     case customerReplied = "case.customer_replied"
     case thirdPartyReplied = "case.third_party_replied"
     /// The case was merged into another one, which goes on.

@@ -35,6 +35,7 @@ extension Problem {
         case .languageModel: t("The language model has a problem")
         case .webhook: t("The webhook \(subject) is failing")
         case .webhookSetAside: t("The webhook \(subject) has refused events")
+        case .triggerLimit: t("Triggers have stopped on case \(subject)")
         case .damagedData where node == 0:
             t("The nodes' copies of the data differ") + " (\(subject))"
         case .damagedData: t("Some data on node \(node) is damaged") + " (\(subject))"

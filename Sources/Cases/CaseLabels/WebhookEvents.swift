@@ -5,6 +5,7 @@ extension WebhookEventType {
     package func title(_ t: Language) -> String {
         switch self {
         case .created: t("Case created")
+        case .triggered: t("Notified by a trigger")
         case .customerReplied: t("Customer replied")
         case .thirdPartyReplied: t("Third party replied")
         case .agentReplied: t("Agent replied")

@@ -274,6 +274,9 @@ package struct CaseHistoryModel: SequentialModel {
         record.workedOnSince = nil
         record.standInDueAt = nil
         record.backlogSince = nil
+        record.statusSince = Self.now
+        record.noReply?.remindedAt = nil
+        record.moved?.noReply?.remindedAt = nil
         record.workTime = .seconds(0)
         return record
     }

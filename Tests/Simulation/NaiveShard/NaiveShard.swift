@@ -521,6 +521,7 @@ struct NaiveShard {
             note(step, after: old, command)
             dispatch.note(step)
             events[step.record.id, default: []] += step.events
+            if let further = command.triggerCommand(after: step) { return carryOut(further) }
             return followUp ?? .accepted(step.receipt)
         }
     }

@@ -493,12 +493,59 @@ public enum AlertReason: UInt8, ProtoEnumeration {
     case resolutionOverdue = 2
     /// The case is urgent.
     case urgent = 3
+    /// A trigger has raised the alert. Only such an alert can be on a resolved or closed case.
+    case trigger = 4
 
     public var label: String {
         switch self {
         case .responseOverdue: "response-overdue"
         case .resolutionOverdue: "resolution-overdue"
         case .urgent: "urgent"
+        case .trigger: "trigger"
+        }
+    }
+}
+
+/// The reason why an action of a trigger was not performed.
+public enum TriggerRefusal: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// The case is resolved or closed.
+    case caseEnded = 1
+    /// The case is escalated to a supervisor.
+    case escalated = 2
+    /// The agent is removed, or is not in the case's team.
+    case unsuitableAgent = 3
+    /// The case has no room for another tag or field, or the note mentions too many people.
+    case tooMany = 4
+    /// The case changed again before the trigger ran.
+    case outdated = 5
+    /// The customer has no email address, or no email is set up.
+    case noAddress = 6
+    /// The hourly limit of automatic emails is reached.
+    case emailLimit = 7
+    /// The sender is unverified, or takes no automatic replies.
+    case sender = 8
+    /// The customer has just had the queue's reminder, or the same email.
+    case alreadySent = 9
+    /// The change is from before a restore, so the email may have been sent before.
+    case restored = 10
+    /// The case waits for a third party, and not for the customer.
+    case thirdParty = 11
+
+    public var label: String {
+        switch self {
+        case .caseEnded: "case-ended"
+        case .escalated: "escalated"
+        case .unsuitableAgent: "unsuitable-agent"
+        case .tooMany: "too-many"
+        case .outdated: "outdated"
+        case .noAddress: "no-address"
+        case .emailLimit: "email-limit"
+        case .sender: "sender"
+        case .alreadySent: "already-sent"
+        case .restored: "restored"
+        case .thirdParty: "third-party"
         }
     }
 }
@@ -523,7 +570,7 @@ public enum EntryKind: UInt8, ProtoEnumeration {
     /// `new_value`, if there is one. With `declined_by`, the user `new_value` did not accept it.
     case assignment = 5
     /// A field, tag or link changed. If `field` is `triggers`, the text instead names the triggers that
-    /// acted on the new case, one on each line, for staff only.
+    /// acted, one on each line, for staff only. With `triggers_stopped`, they have had their 20 runs a day.
     case field = 6
     /// An email, chat or call was attached to the case.
     case interaction = 7
@@ -1837,6 +1884,40 @@ public struct PhoneCall: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "is_outbound", 3: "state", 4: "started_at", 5: "answered_at", 6: "ended_at", 7: "agent", 8: "answering_number", 9: "has_voicemail"] }
 }
 
+/// An action of a trigger that was not performed.
+public struct RefusedAction: Hashable, Sendable, ProtoMessage {
+    /// The field of `Trigger` that asks for the action, such as `assignee` or `saved_reply`.
+    public var action: String
+    /// The cause.
+    public var reason: TriggerRefusal
+
+    public init(
+        action: String = "",
+        reason: TriggerRefusal
+    ) {
+        self.action = action
+        self.reason = reason
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.reason)
+        writer.plain(1, self.action)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.action = try reader.plain(1)
+        self.reason = try reader.plain(2)
+    }
+
+    public static func == (left: Self, right: Self) -> Bool {
+        guard left.action.hasSameBytes(as: right.action) else { return false }
+        guard left.reason == right.reason else { return false }
+        return true
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "action", 2: "reason"] }
+}
+
 /// An automatic alert that asks supervisors to help with a case.
 public struct SupervisorAlert: Hashable, Sendable, CallMessage {
     /// The reason for the alert.
@@ -2111,6 +2192,7 @@ public struct Entry: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var otherNumber: CaseNumber = 0
         internal var via: String = ""
         internal var viaName: String = ""
+        internal var refusedActions: [RefusedAction] = []
 
         internal init() {}
 
@@ -2134,6 +2216,7 @@ public struct Entry: Hashable, Sendable, CallMessage, CustomReflectable {
             writer.optional(205, self.plainText)
             writer.optional(191, self.handOver)
             writer.optional(190, self.articles)
+            writer.repeated(155, self.refusedActions)
             writer.plain(145, self.isRedacted)
             writer.optional(105, self.call)
             writer.optional(95, self.replyState)
@@ -2177,6 +2260,7 @@ public struct Entry: Hashable, Sendable, CallMessage, CustomReflectable {
             self.replyState = try reader.known(95)
             self.call = try reader.optional(105)
             self.isRedacted = try reader.plain(145)
+            self.refusedActions = try reader.allKnown(155)
             self.articles = try reader.known(190)
             self.handOver = try reader.known(191)
             self.plainText = try reader.optional(205)
@@ -2411,6 +2495,11 @@ public struct Entry: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.viaName }
         _modify { Box.makeUnique(&box); yield &box.value.viaName }
     }
+    /// If `field` is `triggers`, their actions that were not performed.
+    public var refusedActions: [RefusedAction] {
+        get { box.value.refusedActions }
+        _modify { Box.makeUnique(&box); yield &box.value.refusedActions }
+    }
 
     public init(
     ) {
@@ -2423,7 +2512,7 @@ public struct Entry: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "version", 3: "kind", 4: "created_at", 420: "author", 6: "role", 7: "action", 8: "internal", 9: "text", 205: "plain_text", 10: "field", 11: "old_value", 12: "new_value", 421: "entry", 422: "attachment", 13: "attachments", 423: "channel", 424: "message_id", 425: "to", 426: "cc", 427: "bcc", 428: "sender_verified", 429: "is_reply", 430: "mentioned", 431: "not_mentioned", 14: "interaction", 15: "has_original_email", 26: "chat", 27: "html", 28: "arrived_at", 95: "reply_state", 105: "call", 145: "is_redacted", 190: "articles", 340: "is_unverified", 191: "hand_over", 330: "other_number", 440: "via", 441: "via_name"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "version", 3: "kind", 4: "created_at", 420: "author", 6: "role", 7: "action", 8: "internal", 9: "text", 205: "plain_text", 10: "field", 11: "old_value", 12: "new_value", 421: "entry", 422: "attachment", 13: "attachments", 423: "channel", 424: "message_id", 425: "to", 426: "cc", 427: "bcc", 428: "sender_verified", 429: "is_reply", 430: "mentioned", 431: "not_mentioned", 14: "interaction", 15: "has_original_email", 26: "chat", 27: "html", 28: "arrived_at", 95: "reply_state", 105: "call", 145: "is_redacted", 190: "articles", 340: "is_unverified", 191: "hand_over", 330: "other_number", 440: "via", 441: "via_name", 155: "refused_actions"] }
 }
 
 /// A message in the transcript of a chat.

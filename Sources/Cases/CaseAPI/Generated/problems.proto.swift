@@ -35,6 +35,9 @@ public enum ProblemKind: UInt8, ProtoEnumeration {
     case suspendedCases = 17
     /// A webhook's receiver has refused events, which are set aside. The subject is the webhook's name.
     case webhookSetAside = 50
+    /// Triggers have run 20 times in a day on one case, and leave it alone for the rest of that day. The
+    /// subject is the case's number.
+    case triggerLimit = 140
 
     public var label: String {
         switch self {
@@ -52,6 +55,7 @@ public enum ProblemKind: UInt8, ProtoEnumeration {
         case .damagedData: "damaged-data"
         case .suspendedCases: "suspended-cases"
         case .webhookSetAside: "webhook-set-aside"
+        case .triggerLimit: "trigger-limit"
         }
     }
 }

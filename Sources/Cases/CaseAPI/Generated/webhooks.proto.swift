@@ -31,10 +31,11 @@ public struct Webhook: Hashable, Sendable, CallMessage {
     /// An integration or a member of staff. Only the cases and customers that this user may see are sent. The
     /// user's own changes are left out, unless they had a side effect. Null for everything.
     public var user: String = ""
-    /// The wanted types of events: `case.created`, `case.customer_replied`, `case.third_party_replied`,
+    /// The wanted types of events: `case.created`, `case.triggered`, `case.customer_replied`, `case.third_party_replied`,
     /// `case.merged`, `case.resolved`, `case.closed`, `case.agent_replied`, `case.note_added`, `case.rated`,
     /// `case.sla_breached`, `case.status_changed`, `case.assigned`, `case.updated`, `case.removed`,
     /// `case.erased`, `customer.merged`, `customer.updated`, `customer.erased`. Empty for all.
+    /// `case.triggered` goes only to the webhook that a trigger names, also if it is not in this list.
     public var events: [String] = []
     /// The body to send. The default is `json`.
     public var format: WebhookFormat?
@@ -144,6 +145,7 @@ public struct WebhookChange: Hashable, Sendable, CallMessage, CustomReflectable 
         internal var profile: Customer?
         internal var previous: PreviousValues?
         internal var mergedInto: String = ""
+        internal var triggers: [String] = []
         internal var mergedFrom: WebhookCustomer?
         internal var truncated: Bool = false
 
@@ -151,6 +153,7 @@ public struct WebhookChange: Hashable, Sendable, CallMessage, CustomReflectable 
 
         internal func writeFields(to writer: inout ProtoWriter) {
             writer.plain(330, self.number)
+            writer.repeated(155, self.triggers)
             writer.plain(16, self.externalID)
             writer.optional(15, self.mergedFrom)
             writer.plain(14, self.mergedInto)
@@ -184,6 +187,7 @@ public struct WebhookChange: Hashable, Sendable, CallMessage, CustomReflectable 
             self.mergedInto = try reader.plain(14)
             self.mergedFrom = try reader.optional(15)
             self.externalID = try reader.plain(16)
+            self.triggers = try reader.repeated(155)
             self.number = try reader.plain(330)
         }
     }
@@ -263,6 +267,11 @@ public struct WebhookChange: Hashable, Sendable, CallMessage, CustomReflectable 
         get { box.value.mergedInto }
         _modify { Box.makeUnique(&box); yield &box.value.mergedInto }
     }
+    /// With `case.triggered`, the names of the triggers that notify this webhook.
+    public var triggers: [String] {
+        get { box.value.triggers }
+        _modify { Box.makeUnique(&box); yield &box.value.triggers }
+    }
     /// With `customer.merged`, the customer who is now part of `customer`. It has only the two IDs, and no
     /// `external_id` if `customer` has taken that over.
     public var mergedFrom: WebhookCustomer? {
@@ -287,7 +296,7 @@ public struct WebhookChange: Hashable, Sendable, CallMessage, CustomReflectable 
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 330: "number", 16: "external_id", 2: "version", 3: "types", 4: "action", 5: "actor", 6: "status", 8: "case", 9: "entries", 11: "customer", 12: "profile", 13: "previous", 14: "merged_into", 15: "merged_from", 10: "truncated"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 330: "number", 16: "external_id", 2: "version", 3: "types", 4: "action", 5: "actor", 6: "status", 8: "case", 9: "entries", 11: "customer", 12: "profile", 13: "previous", 14: "merged_into", 155: "triggers", 15: "merged_from", 10: "truncated"] }
 
     /// The case's ID. Null in a customer's event.
     public var caseID: CaseID? {

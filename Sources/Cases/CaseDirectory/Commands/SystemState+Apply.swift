@@ -192,6 +192,7 @@ extension SystemState {
         case .removeView(let view): try remove(view)
         case .addQuestion(let question, let name): try add(question, toArticle: name, by: actor)
         case .advanceWebhook(let name, let progress): try advance(webhook: name, to: progress)
+        case .advanceTriggers(let progress): advanceTriggers(to: progress)
         case .skipEvent(let id, let name): try skip(event: id, ofWebhook: name)
         case .putBackup(let plan): put(plan)
         case .stopBackup: stopBackup()

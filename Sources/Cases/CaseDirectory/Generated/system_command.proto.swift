@@ -217,6 +217,8 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     /// Raises a webhook's positions, replaces its failing events, and adds to those that are set
     /// aside and to its latest deliveries. Without positions it reports a test or a resent event.
     case advanceWebhook(String, WebhookProgress)
+    /// Raises the positions up to which triggers have answered the feeds.
+    case advanceTriggers(WebhookProgress)
     /// Moves a webhook past a failing event, or drops one that is set aside.
     case skipEvent(String, webhook: String)
     /// Adds, replaces or renames a saved view.
@@ -280,6 +282,7 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case .rotateTokenKey: 52
         case .endCustomerSessions: 53
         case .advanceWebhook: 102
+        case .advanceTriggers: 155
         case .skipEvent: 103
         case .putView: 140
         case .removeView: 141
@@ -460,6 +463,8 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(102, since: end)
+        case .advanceTriggers(let value155):
+            writer.put(155, value155)
         case .skipEvent(let value1, let value2):
             let end = writer.count
             writer.plain(2, value2)
@@ -661,6 +666,8 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             self = .advanceWebhook(try reader.plain(1), try reader.plain(2))
             try reader.leave(outer)
             try reader.advance()
+        case 155:
+            self = .advanceTriggers(try reader.take())
         case 103:
             let outer = try reader.enter()
             self = .skipEvent(try reader.plain(1), webhook: try reader.plain(2))
@@ -740,6 +747,7 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case (.rotateTokenKey(let left52), .rotateTokenKey(let right52)): return left52 == right52
         case (.endCustomerSessions(let left1, let left2), .endCustomerSessions(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.advanceWebhook(let left1, let left2), .advanceWebhook(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
+        case (.advanceTriggers(let left155), .advanceTriggers(let right155)): return left155 == right155
         case (.skipEvent(let left1, let left2), .skipEvent(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2)
         case (.putView(let left1, let left2), .putView(let right1, let right2)): return left1 == right1 && left2.hasSameBytes(as: right2)
         case (.removeView(let left141), .removeView(let right141)): return left141 == right141

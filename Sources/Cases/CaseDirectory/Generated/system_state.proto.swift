@@ -42,6 +42,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
     case articleVersion(ArticleRecord)
     case logo(LogoRecord)
     case notificationMark(NotificationMark)
+    /// The point from which a new coordinator goes on with the triggers. It has only positions.
+    case triggerProgress(WebhookProgress)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -79,6 +81,7 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
         case .articleVersion: 161
         case .logo: 232
         case .notificationMark: 240
+        case .triggerProgress: 155
         }
     }
 
@@ -150,6 +153,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             writer.put(232, value232)
         case .notificationMark(let value240):
             writer.put(240, value240)
+        case .triggerProgress(let value155):
+            writer.put(155, value155)
         }
     }
 
@@ -221,6 +226,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             self = .logo(try reader.take())
         case 240:
             self = .notificationMark(try reader.take())
+        case 155:
+            self = .triggerProgress(try reader.take())
         default: throw reader.unexpected
         }
     }
@@ -2714,6 +2721,7 @@ package struct WebhookRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
         internal var formerSecret: [UInt8]
         internal var headerName: String
         internal var headerValue: [UInt8]
+        internal var serial: UInt64
         internal var headerUpdatedAt: Timestamp
 
         internal init(
@@ -2730,6 +2738,7 @@ package struct WebhookRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
             formerSecret: [UInt8] = [],
             headerName: String = "",
             headerValue: [UInt8] = [],
+            serial: UInt64 = 0,
             headerUpdatedAt: Timestamp = .zero
         ) {
             self.name = name
@@ -2745,10 +2754,12 @@ package struct WebhookRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
             self.formerSecret = formerSecret
             self.headerName = headerName
             self.headerValue = headerValue
+            self.serial = serial
             self.headerUpdatedAt = headerUpdatedAt
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(155, self.serial)
             writer.plain(14, self.headerUpdatedAt)
             writer.plain(13, self.headerValue)
             writer.plain(12, self.headerName)
@@ -2780,6 +2791,7 @@ package struct WebhookRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
             self.headerName = try reader.plain(12)
             self.headerValue = try reader.plain(13)
             self.headerUpdatedAt = try reader.plain(14)
+            self.serial = try reader.plain(155)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -2796,6 +2808,7 @@ package struct WebhookRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
             guard left.formerSecret == right.formerSecret else { return false }
             guard left.headerName.hasSameBytes(as: right.headerName) else { return false }
             guard left.headerValue == right.headerValue else { return false }
+            guard left.serial == right.serial else { return false }
             guard left.headerUpdatedAt == right.headerUpdatedAt else { return false }
             return true
         }
@@ -2860,6 +2873,11 @@ package struct WebhookRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
         get { box.value.headerValue }
         _modify { Box.makeUnique(&box); yield &box.value.headerValue }
     }
+    /// Identifies the webhook in the runs of triggers, also after a rename. Apply sets it.
+    package var serial: UInt64 {
+        get { box.value.serial }
+        _modify { Box.makeUnique(&box); yield &box.value.serial }
+    }
     package var headerUpdatedAt: Timestamp {
         get { box.value.headerUpdatedAt }
         _modify { Box.makeUnique(&box); yield &box.value.headerUpdatedAt }
@@ -2879,9 +2897,10 @@ package struct WebhookRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
         formerSecret: [UInt8] = [],
         headerName: String = "",
         headerValue: [UInt8] = [],
+        serial: UInt64 = 0,
         headerUpdatedAt: Timestamp = .zero
     ) {
-        box = Box(Fields(name: name, url: url, user: user, events: events, format: format, isPaused: isPaused, secret: secret, secretRenewedAt: secretRenewedAt, lastSkipped: lastSkipped, progress: progress, formerSecret: formerSecret, headerName: headerName, headerValue: headerValue, headerUpdatedAt: headerUpdatedAt))
+        box = Box(Fields(name: name, url: url, user: user, events: events, format: format, isPaused: isPaused, secret: secret, secretRenewedAt: secretRenewedAt, lastSkipped: lastSkipped, progress: progress, formerSecret: formerSecret, headerName: headerName, headerValue: headerValue, serial: serial, headerUpdatedAt: headerUpdatedAt))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }

@@ -14,7 +14,7 @@ extension WebhookRecord: RenamableItem {
     package var withoutSecrets: Self {
         var webhook = self
         (webhook.secret, webhook.formerSecret, webhook.headerValue) = ([], [], [])
-        webhook.progress = WebhookProgress()
+        (webhook.progress, webhook.serial) = (WebhookProgress(), 0)
         let digest = SHA256Digest(hashing: Array(url.utf8)).description.prefix(6)
         webhook.url = "\(WebAddress(url)?.origin ?? "")/… (\(digest))"
         return webhook
@@ -54,6 +54,7 @@ extension WebhookRecord: RenamableItem {
         }
         events = types.filter(events.contains)
         try validateHeader(replacing: known)
+        serial = known?.serial ?? state.directoryVersion + 1
         if let known {
             (progress, lastSkipped) = (known.progress, known.lastSkipped)
             if secretRenewedAt == .zero {
@@ -135,6 +136,14 @@ extension WebhookProgress {
     /// An event that has failed this often, over about seven seconds, is a problem.
     fileprivate static let attemptsOfProblem: UInt32 = 4
 
+    /// Positions only rise, so a deposed coordinator's late report does no harm. The exception is the
+    /// first report after a restore, which may have shortened the feeds.
+    fileprivate mutating func move(to new: WebhookProgress) {
+        let isRestored = incarnation != new.incarnation
+        incarnation = new.incarnation
+        positions = zip(positions, new.positions).map { isRestored ? min($0, $1) : max($0, $1) }
+    }
+
     package func eventID(shard: Int, position: UInt64) -> String {
         "evt_\(incarnation)_\(shard)_\(position)"
     }
@@ -193,8 +202,25 @@ extension SystemState {
         }
     }
 
-    /// Positions only rise, so a deposed coordinator's late report does no harm. The exception is the
-    /// first report after a restore, which may have shortened the feeds.
+    /// The positions up to which triggers have answered the feeds.
+    package var triggerProgress: WebhookProgress {
+        savedTriggerProgress
+            ?? WebhookProgress(
+                incarnation: cluster?.incarnation ?? 0,
+                positions: shardMap.map { _ in 0 }
+            )
+    }
+
+    mutating func advanceTriggers(to new: WebhookProgress) -> String {
+        guard new.positions.count == shardCount, new.incarnation == cluster?.incarnation else {
+            return ""
+        }
+        var progress = triggerProgress
+        progress.move(to: new)
+        store(.triggerProgress(progress))
+        return ""
+    }
+
     mutating func advance(
         webhook name: String,
         to new: WebhookProgress
@@ -202,13 +228,9 @@ extension SystemState {
         guard var webhook = webhook(name) else { throw .notFound(field: "name", id: name) }
         var progress = webhook.progress
         if new.positions.count == shardCount, new.incarnation == cluster?.incarnation {
-            let isRestored = progress.incarnation != new.incarnation
             // An event that the positions had passed before has been resent or skipped since.
             let added = new.setAside.filter { !progress.hasPassed($0) }
-            progress.incarnation = new.incarnation
-            progress.positions = zip(progress.positions, new.positions).map {
-                isRestored ? min($0, $1) : max($0, $1)
-            }
+            progress.move(to: new)
             progress.failing = new.failing.prefix(WebhookProgress.failingMax).filter {
                 progress.shard(heldBy: $0) != nil
             }

@@ -49,6 +49,7 @@ enum RecordKind: UInt8 {
     case tokenKey = 52
     case endedSessions = 53
     case verification = 75
+    case triggerProgress = 155
     case articleVersion = 161
     case notificationMark = 240
 }
@@ -66,6 +67,7 @@ extension SystemRecord {
         case .tokenKey: Self.key(.tokenKey, "")
         case .endedSessions(let row): Self.key(.endedSessions, "\(row.customer)")
         case .verification: Self.key(.verification, "")
+        case .triggerProgress: Self.key(.triggerProgress, "")
         case .presence(let record): Self.key(.presence, record.user.rawValue)
         case .notificationMark(let mark): Self.key(.notificationMark, mark.user.rawValue)
         case .token(let token): Self.key(.token, token.id)

@@ -24,6 +24,9 @@ package struct SystemState: Sendable, Equatable {
     /// Nil if the cluster was never restored.
     package internal(set) var restoration: Restoration?
 
+    /// Nil until triggers have followed the feeds.
+    var savedTriggerProgress: WebhookProgress?
+
     var tables = ItemTables()
     var memberTable = Table<NodeID, MemberRecord>()
     var presenceTable = Table<TextKey, PresenceRecord>()
@@ -118,6 +121,7 @@ package struct SystemState: Sendable, Equatable {
         case .tokenKey(let record): rotatedKey = record
         case .endedSessions(let row): endedSessionTable[TextKey("\(row.customer)")] = row
         case .verification(let record): verification = record
+        case .triggerProgress(let progress): savedTriggerProgress = progress
         case .change, .articleVersion: break
         default: setRow(of: record.requiredItem, isPresent: true)
         }
@@ -142,7 +146,8 @@ package struct SystemState: Sendable, Equatable {
         case .endedSessions(let row): endedSessionTable[TextKey("\(row.customer)")] = nil
         case .verification: verification = Verification()
         case .member(let record): memberTable[record.member.id] = nil
-        case .meta, .cluster, .restoration, .shard, .settings, .tokenKey, .change, .articleVersion:
+        case .meta, .cluster, .restoration, .shard, .settings, .tokenKey, .change, .articleVersion,
+            .triggerProgress:
             preconditionFailure("these rows are never erased")
         default: setRow(of: record.requiredItem, isPresent: false)
         }

@@ -21,6 +21,7 @@ extension Mention: APIMessage { package static var messageName: Substring { "Men
 extension ScheduledReply: APIMessage { package static var messageName: Substring { "ScheduledReply" } }
 extension LiveChat: APIMessage { package static var messageName: Substring { "LiveChat" } }
 extension PhoneCall: APIMessage { package static var messageName: Substring { "PhoneCall" } }
+extension RefusedAction: APIMessage { package static var messageName: Substring { "RefusedAction" } }
 extension SupervisorAlert: APIMessage { package static var messageName: Substring { "SupervisorAlert" } }
 extension Draft: APIMessage { package static var messageName: Substring { "Draft" } }
 extension LastMessage: APIMessage { package static var messageName: Substring { "LastMessage" } }

@@ -18,11 +18,12 @@ enum ReplyState 1 sent 2 seen 3 emailed 4 no_email
 enum ChatHint 1 typing 2 left 3 back 4 seen
 enum CallState 1 ringing 2 answered 3 ended 4 missed
 enum Scoring 1 lexical 2 hybrid
-enum AlertReason 1 response_overdue 2 resolution_overdue 3 urgent
+enum AlertReason 1 response_overdue 2 resolution_overdue 3 urgent 4 trigger
+enum TriggerRefusal 1 case_ended 2 escalated 3 unsuitable_agent 4 too_many 5 outdated 6 no_address 7 email_limit 8 sender 9 already_sent 10 restored 11 third_party
 enum EntryKind 1 created 2 reply 3 note 4 status 5 assignment 6 field 7 interaction 8 rating 9 erased 10 delivery 15 draft 16 review 145 redaction 150 scheduled_reply 17 sla 18 alert
 enum AuthorType 1 customer 2 third_party 3 agent 4 ai_agent 5 integration 6 system
 enum RestoreStage 1 closed 2 opening 3 read_only
-enum ProblemKind 1 mailbox 2 relay 3 backup 4 disk 5 certificate 6 node_down 7 queue_without_agents 8 search_index 9 embeddings 10 language_model 11 webhook 15 damaged_data 17 suspended_cases 50 webhook_set_aside
+enum ProblemKind 1 mailbox 2 relay 3 backup 4 disk 5 certificate 6 node_down 7 queue_without_agents 8 search_index 9 embeddings 10 language_model 11 webhook 15 damaged_data 17 suspended_cases 50 webhook_set_aside 140 trigger_limit
 enum Presence 1 available 2 away 3 offline
 enum FieldKind 1 text 2 number 3 choice 4 date
 enum UnassignedReason 1 no_agents 2 skills 3 unavailable 4 full 5 offers 6 declined 7 kept_for_chat 8 unaccepted 9 chats_only
@@ -58,6 +59,7 @@ message Mention
 message ScheduledReply
 message LiveChat
 message PhoneCall
+message RefusedAction
 message SupervisorAlert
 message Draft
 message LastMessage
@@ -515,6 +517,8 @@ field PhoneCall 6 ended_at time nullable
 field PhoneCall 7 agent string nullable
 field PhoneCall 8 answering_number string nullable
 field PhoneCall 9 has_voicemail bool
+field RefusedAction 1 action string required
+field RefusedAction 2 reason TriggerRefusal required
 field SupervisorAlert 1 reason AlertReason required
 field SupervisorAlert 2 since time
 field Draft 1 text string required
@@ -581,6 +585,7 @@ field Entry 191 hand_over HandOverReason nullable
 field Entry 330 other_number uint64 nullable
 field Entry 440 via string nullable
 field Entry 441 via_name string nullable
+field Entry 155 refused_actions RefusedAction list
 field ChatMessage 1 created_at time nullable
 field ChatMessage 2 name string required
 field ChatMessage 3 role Role nullable
@@ -1149,6 +1154,7 @@ field WebhookChange 11 customer WebhookCustomer optional nullable
 field WebhookChange 12 profile Customer optional nullable
 field WebhookChange 13 previous PreviousValues optional nullable
 field WebhookChange 14 merged_into string nullable
+field WebhookChange 155 triggers string list
 field WebhookChange 15 merged_from WebhookCustomer optional nullable
 field WebhookChange 10 truncated bool
 field WebhookCustomer 1 id string required

@@ -29,6 +29,24 @@ extension OpeningHours {
         return .distantFuture
     }
 
+    /// Returns the latest start from which `span` has passed by `end`, counting only business hours.
+    /// It is the inverse of `adding`. Returns `.zero` if that is years ago.
+    package func latestStart(of span: TimeSpan, endingBy end: Timestamp) -> Timestamp {
+        guard !week.isEmpty else { return end - span }
+        var back = max(span.milliseconds, Self.day)
+        while back < Int64(Self.stepsMax) * Self.day {
+            let early = end - TimeSpan(milliseconds: back)
+            let spare = time(from: early, to: end).milliseconds - span.milliseconds
+            if spare >= 0 {
+                // All starts in the closed hours before an opening end at the same time.
+                let start = adding(TimeSpan(milliseconds: spare), to: early)
+                return nextOpening(from: start) ?? start
+            }
+            back *= 2
+        }
+        return .zero
+    }
+
     /// Returns the first instant from `start` on at which the help desk is open. Nil if that is
     /// years away.
     package func nextOpening(from start: Timestamp) -> Timestamp? {

@@ -13,7 +13,9 @@ extension AlertReason {
 extension CaseRecord {
     /// The case's alerts to supervisors that have not been handled yet, oldest first.
     package var openAlerts: [SupervisorAlertRecord] {
-        status.isLive ? alerts.filter { !$0.isOver } : []
+        guard status != .deleted else { return [] }
+        // A trigger also alerts after the end, as for a bad rating.
+        return alerts.filter { !$0.isOver && (status.isLive || $0.reason == .trigger) }
     }
 
     /// The time of the oldest unhandled alert to supervisors, or nil if there is none.
@@ -38,6 +40,7 @@ extension CaseRecord {
         alerts.removeAll { [status, priority, answerClock, solutionClock] call in
             switch call.reason {
             case .urgent where remembers: false
+            case .trigger: call.isOver
             case _ where !status.isLive: true
             case .responseOverdue: answerClock?.stage != .late
             case .resolutionOverdue: solutionClock?.stage != .late

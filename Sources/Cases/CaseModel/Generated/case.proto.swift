@@ -128,6 +128,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var mentions: [MentionRecord]
         internal var externalID: String
         internal var isRelayed: Bool
+        internal var statusSince: Timestamp
+        internal var triggerMarks: TriggerMarks?
 
         internal init(
             id: CaseID,
@@ -221,7 +223,9 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             backlogSince: Timestamp? = nil,
             mentions: [MentionRecord] = [],
             externalID: String = "",
-            isRelayed: Bool = false
+            isRelayed: Bool = false,
+            statusSince: Timestamp = .zero,
+            triggerMarks: TriggerMarks? = nil
         ) {
             self.id = id
             self.version = version
@@ -315,6 +319,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.mentions = mentions
             self.externalID = externalID
             self.isRelayed = isRelayed
+            self.statusSince = statusSince
+            self.triggerMarks = triggerMarks
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
@@ -329,6 +335,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             writer.optional(190, self.assistance)
             writer.plain(171, self.hasAIAnswer)
             writer.optional(170, self.assistant)
+            writer.optional(156, self.triggerMarks)
+            writer.plain(155, self.statusSince)
             writer.optional(150, self.schedule)
             writer.repeated(141, self.mergeSources)
             writer.optional(140, self.merge)
@@ -494,6 +502,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.merge = try reader.optional(140)
             self.mergeSources = try reader.repeated(141)
             self.schedule = try reader.optional(150)
+            self.statusSince = try reader.plain(155)
+            self.triggerMarks = try reader.optional(156)
             self.assistant = try reader.optional(170)
             self.hasAIAnswer = try reader.plain(171)
             self.assistance = try reader.optional(190)
@@ -600,6 +610,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.mentions == right.mentions else { return false }
             guard left.externalID.hasSameBytes(as: right.externalID) else { return false }
             guard left.isRelayed == right.isRelayed else { return false }
+            guard left.statusSince == right.statusSince else { return false }
+            guard left.triggerMarks == right.triggerMarks else { return false }
             return true
         }
     }
@@ -1093,6 +1105,16 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.isRelayed }
         _modify { Box.makeUnique(&box); yield &box.value.isRelayed }
     }
+    /// The time at which the case got its status.
+    package var statusSince: Timestamp {
+        get { box.value.statusSince }
+        _modify { Box.makeUnique(&box); yield &box.value.statusSince }
+    }
+    /// Set once a trigger has run after a change or on time.
+    package var triggerMarks: TriggerMarks? {
+        get { box.value.triggerMarks }
+        _modify { Box.makeUnique(&box); yield &box.value.triggerMarks }
+    }
 
     package init(
         id: CaseID,
@@ -1186,9 +1208,11 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         backlogSince: Timestamp? = nil,
         mentions: [MentionRecord] = [],
         externalID: String = "",
-        isRelayed: Bool = false
+        isRelayed: Bool = false,
+        statusSince: Timestamp = .zero,
+        triggerMarks: TriggerMarks? = nil
     ) {
-        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, messageVersion: messageVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, assignee: assignee, assigneeRole: assigneeRole, assignmentVersion: assignmentVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, isSolutionAnswered: isSolutionAnswered, isRejected: isRejected, isWithSupervisor: isWithSupervisor, number: number, lastMessage: lastMessage, noReply: noReply, isUnverified: isUnverified, isUnanswered: isUnanswered, standInDueAt: standInDueAt, nextTimerAt: nextTimerAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, satisfactionRating: satisfactionRating, isRatingOutdated: isRatingOutdated, alsoFor: alsoFor, assignedSince: assignedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, cc: cc, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, spam: spam, suspendedSize: suspendedSize, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls, assistant: assistant, hasAIAnswer: hasAIAnswer, merge: merge, mergeSources: mergeSources, assistance: assistance, schedule: schedule, milestones: milestones, backlogSince: backlogSince, mentions: mentions, externalID: externalID, isRelayed: isRelayed))
+        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, messageVersion: messageVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, assignee: assignee, assigneeRole: assigneeRole, assignmentVersion: assignmentVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, isSolutionAnswered: isSolutionAnswered, isRejected: isRejected, isWithSupervisor: isWithSupervisor, number: number, lastMessage: lastMessage, noReply: noReply, isUnverified: isUnverified, isUnanswered: isUnanswered, standInDueAt: standInDueAt, nextTimerAt: nextTimerAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, satisfactionRating: satisfactionRating, isRatingOutdated: isRatingOutdated, alsoFor: alsoFor, assignedSince: assignedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, cc: cc, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, spam: spam, suspendedSize: suspendedSize, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls, assistant: assistant, hasAIAnswer: hasAIAnswer, merge: merge, mergeSources: mergeSources, assistance: assistance, schedule: schedule, milestones: milestones, backlogSince: backlogSince, mentions: mentions, externalID: externalID, isRelayed: isRelayed, statusSince: statusSince, triggerMarks: triggerMarks))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -1228,6 +1252,44 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             visitor: visitor,
             chat: chat
         )
+    }
+}
+
+/// The triggers' runs on one case. They make each run happen once, however old its idempotency key is.
+package struct TriggerMarks: Hashable, Sendable, ProtoMessage {
+    /// The version of the latest change that triggers have answered.
+    package var answeredVersion: UInt64
+    /// The IDs of the time triggers that have run in the case's present stay in its status.
+    package var waits: [UInt64]
+    /// The end of the 24 hours in which `run_count` counts.
+    package var dayEndsAt: Timestamp
+    /// One more than `CaseLimits.triggerRunsPerDayMax` once the case has stopped its triggers.
+    package var runCount: UInt32
+
+    package init(
+        answeredVersion: UInt64 = 0,
+        waits: [UInt64] = [],
+        dayEndsAt: Timestamp = .zero,
+        runCount: UInt32 = 0
+    ) {
+        self.answeredVersion = answeredVersion
+        self.waits = waits
+        self.dayEndsAt = dayEndsAt
+        self.runCount = runCount
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.runCount)
+        writer.plain(3, self.dayEndsAt)
+        writer.repeated(2, self.waits)
+        writer.plain(1, self.answeredVersion)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.answeredVersion = try reader.plain(1)
+        self.waits = try reader.repeated(2)
+        self.dayEndsAt = try reader.plain(3)
+        self.runCount = try reader.plain(4)
     }
 }
 
@@ -2200,20 +2262,25 @@ package struct NoReplyWait: Hashable, Sendable, ProtoMessage {
     /// The Message-ID domain of the last message to the customer. Empty if that message was not sent
     /// by email.
     package var mailDomain: String
+    /// The time at which the queue's reminder was sent.
+    package var remindedAt: Timestamp?
 
     package init(
         since: Timestamp,
         isReminded: Bool = false,
         remindAt: Timestamp? = nil,
-        mailDomain: String = ""
+        mailDomain: String = "",
+        remindedAt: Timestamp? = nil
     ) {
         self.since = since
         self.isReminded = isReminded
         self.remindAt = remindAt
         self.mailDomain = mailDomain
+        self.remindedAt = remindedAt
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(6, self.remindedAt)
         writer.plain(5, self.mailDomain)
         writer.optional(4, self.remindAt)
         writer.plain(3, self.isReminded)
@@ -2225,6 +2292,7 @@ package struct NoReplyWait: Hashable, Sendable, ProtoMessage {
         self.isReminded = try reader.plain(3)
         self.remindAt = try reader.optional(4)
         self.mailDomain = try reader.plain(5)
+        self.remindedAt = try reader.optional(6)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
@@ -2232,6 +2300,7 @@ package struct NoReplyWait: Hashable, Sendable, ProtoMessage {
         guard left.isReminded == right.isReminded else { return false }
         guard left.remindAt == right.remindAt else { return false }
         guard left.mailDomain.hasSameBytes(as: right.mailDomain) else { return false }
+        guard left.remindedAt == right.remindedAt else { return false }
         return true
     }
 }

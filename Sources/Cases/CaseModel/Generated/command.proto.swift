@@ -69,6 +69,7 @@ package enum ActionName: UInt8, ProtoEnumeration {
     case sendNow = 151
     case cancelSend = 152
     case holdReply = 153
+    case runTriggers = 155
     case signIn = 240
     case endChat = 241
 
@@ -136,6 +137,7 @@ package enum ActionName: UInt8, ProtoEnumeration {
         case .sendNow: "send_now"
         case .cancelSend: "cancel_send"
         case .holdReply: "hold_reply"
+        case .runTriggers: "run_triggers"
         case .signIn: "sign_in"
         case .endChat: "end_chat"
         }
@@ -793,6 +795,8 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
     case signIn(subject: String, name: String, email: String)
     /// The visitor leaves the chat for good. The case goes on by email.
     case endChat
+    /// The system performs the actions of all triggers that match one change, or are due.
+    indirect case runTriggers(TriggerOrder)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -860,6 +864,7 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         case .holdReply: 153
         case .signIn: 240
         case .endChat: 241
+        case .runTriggers: 155
         }
     }
 
@@ -1088,6 +1093,8 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         case .endChat:
             let end = writer.count
             writer.nest(241, since: end)
+        case .runTriggers(let value155):
+            writer.put(155, value155)
         }
     }
 
@@ -1354,6 +1361,8 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             self = .endChat
             try reader.leave(outer)
             try reader.advance()
+        case 155:
+            self = .runTriggers(try reader.take())
         default: throw reader.unexpected
         }
     }
@@ -1411,6 +1420,7 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         case (.cancelSend(let left1, let left2), .cancelSend(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.holdReply(let left153), .holdReply(let right153)): return left153 == right153
         case (.signIn(let left1, let left2, let left3), .signIn(let right1, let right2, let right3)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2) && left3.hasSameBytes(as: right3)
+        case (.runTriggers(let left155), .runTriggers(let right155)): return left155 == right155
         default: return true
         }
     }
@@ -1654,6 +1664,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var formerAssignee: AgentInfo?
         internal var offer: ArticleUse?
         internal var externalID: String
+        internal var triggerOrder: TriggerOrder?
 
         internal init(
             title: String = "",
@@ -1681,7 +1692,8 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             assistantLimit: TimeSpan? = nil,
             formerAssignee: AgentInfo? = nil,
             offer: ArticleUse? = nil,
-            externalID: String = ""
+            externalID: String = "",
+            triggerOrder: TriggerOrder? = nil
         ) {
             self.title = title
             self.requester = requester
@@ -1709,6 +1721,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.formerAssignee = formerAssignee
             self.offer = offer
             self.externalID = externalID
+            self.triggerOrder = triggerOrder
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
@@ -1717,6 +1730,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             writer.optional(310, self.formerAssignee)
             writer.optional(240, self.chatHolder)
             writer.optional(170, self.assistantLimit)
+            writer.optional(155, self.triggerOrder)
             writer.optional(110, self.triggerRun)
             writer.optional(105, self.call)
             writer.plain(95, self.chatWidget)
@@ -1762,6 +1776,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.chatWidget = try reader.plain(95)
             self.call = try reader.optional(105)
             self.triggerRun = try reader.optional(110)
+            self.triggerOrder = try reader.optional(155)
             self.assistantLimit = try reader.optional(170)
             self.chatHolder = try reader.optional(240)
             self.formerAssignee = try reader.optional(310)
@@ -1796,6 +1811,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.formerAssignee == right.formerAssignee else { return false }
             guard left.offer == right.offer else { return false }
             guard left.externalID.hasSameBytes(as: right.externalID) else { return false }
+            guard left.triggerOrder == right.triggerOrder else { return false }
             return true
         }
     }
@@ -1932,6 +1948,12 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.externalID }
         _modify { Box.makeUnique(&box); yield &box.value.externalID }
     }
+    /// The triggers' actions that need a case. The shard performs them right after the creation, and
+    /// their entry takes the place of `trigger_run`'s.
+    package var triggerOrder: TriggerOrder? {
+        get { box.value.triggerOrder }
+        _modify { Box.makeUnique(&box); yield &box.value.triggerOrder }
+    }
 
     package init(
         title: String = "",
@@ -1959,9 +1981,10 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         assistantLimit: TimeSpan? = nil,
         formerAssignee: AgentInfo? = nil,
         offer: ArticleUse? = nil,
-        externalID: String = ""
+        externalID: String = "",
+        triggerOrder: TriggerOrder? = nil
     ) {
-        box = Box(Fields(title: title, requester: requester, channel: channel, channelInfo: channelInfo, firstMessage: firstMessage, queue: queue, priority: priority, tags: tags, fields: fields, links: links, assignToMe: assignToMe, alsoFor: alsoFor, acknowledgement: acknowledgement, senders: senders, sendsMessage: sendsMessage, isSample: isSample, spam: spam, visitor: visitor, chatWidget: chatWidget, chatHolder: chatHolder, call: call, triggerRun: triggerRun, assistantLimit: assistantLimit, formerAssignee: formerAssignee, offer: offer, externalID: externalID))
+        box = Box(Fields(title: title, requester: requester, channel: channel, channelInfo: channelInfo, firstMessage: firstMessage, queue: queue, priority: priority, tags: tags, fields: fields, links: links, assignToMe: assignToMe, alsoFor: alsoFor, acknowledgement: acknowledgement, senders: senders, sendsMessage: sendsMessage, isSample: isSample, spam: spam, visitor: visitor, chatWidget: chatWidget, chatHolder: chatHolder, call: call, triggerRun: triggerRun, assistantLimit: assistantLimit, formerAssignee: formerAssignee, offer: offer, externalID: externalID, triggerOrder: triggerOrder))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -1987,31 +2010,55 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
     }
 }
 
-/// The triggers that acted on a new case. The node runs them; a shard only records this.
+/// The triggers that acted on a case. A node finds them; a shard only records this.
 package struct TriggerRun: Hashable, Sendable, ProtoMessage {
     /// In the order in which they ran.
     package var names: [String]
-    /// The queue that the case had before. Its business hours were the triggers' condition.
+    /// The queue that a new case had before. Its business hours were the triggers' condition.
     package var addressedTo: QueueID
     /// True if one of them keeps the case from the built-in AI agent.
     package var noAssistant: Bool
     /// Set if they have moved a chat to the trash after its creation.
     package var spam: Spam?
+    /// The version of the change that they answer. 0 on time, and for a new case.
+    package var answersVersion: UInt64
+    /// The IDs of the time triggers among them.
+    package var waits: [UInt64]
+    package var notices: [TriggerNotice]
+    /// The actions that were not performed. The shard adds its refusals to the node's.
+    package var refused: [RefusedAction]
+    /// True if no trigger acted, because the case has had its runs for the day.
+    package var isStopped: Bool
 
     package init(
         names: [String] = [],
         addressedTo: QueueID,
         noAssistant: Bool = false,
-        spam: Spam? = nil
+        spam: Spam? = nil,
+        answersVersion: UInt64 = 0,
+        waits: [UInt64] = [],
+        notices: [TriggerNotice] = [],
+        refused: [RefusedAction] = [],
+        isStopped: Bool = false
     ) {
         self.names = names
         self.addressedTo = addressedTo
         self.noAssistant = noAssistant
         self.spam = spam
+        self.answersVersion = answersVersion
+        self.waits = waits
+        self.notices = notices
+        self.refused = refused
+        self.isStopped = isStopped
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
         writer.optional(380, self.spam)
+        writer.plain(8, self.isStopped)
+        writer.repeated(7, self.refused)
+        writer.repeated(6, self.notices)
+        writer.repeated(5, self.waits)
+        writer.plain(4, self.answersVersion)
         writer.plain(3, self.noAssistant)
         writer.plain(2, self.addressedTo)
         writer.repeated(1, self.names)
@@ -2021,6 +2068,11 @@ package struct TriggerRun: Hashable, Sendable, ProtoMessage {
         self.names = try reader.repeated(1)
         self.addressedTo = try reader.plain(2)
         self.noAssistant = try reader.plain(3)
+        self.answersVersion = try reader.plain(4)
+        self.waits = try reader.repeated(5)
+        self.notices = try reader.repeated(6)
+        self.refused = try reader.repeated(7)
+        self.isStopped = try reader.plain(8)
         self.spam = try reader.optional(380)
     }
 
@@ -2029,8 +2081,220 @@ package struct TriggerRun: Hashable, Sendable, ProtoMessage {
         guard left.addressedTo == right.addressedTo else { return false }
         guard left.noAssistant == right.noAssistant else { return false }
         guard left.spam == right.spam else { return false }
+        guard left.answersVersion == right.answersVersion else { return false }
+        guard left.waits == right.waits else { return false }
+        guard left.notices == right.notices else { return false }
+        guard left.refused == right.refused else { return false }
+        guard left.isStopped == right.isStopped else { return false }
         return true
     }
+}
+
+/// Makes a webhook send `case.triggered`.
+package struct TriggerNotice: Hashable, Sendable, ProtoMessage {
+    /// See `Webhook.serial`.
+    package var webhook: UInt64
+    /// The trigger's name.
+    package var trigger: String
+
+    package init(
+        webhook: UInt64 = 0,
+        trigger: String = ""
+    ) {
+        self.webhook = webhook
+        self.trigger = trigger
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.trigger)
+        writer.plain(1, self.webhook)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.webhook = try reader.plain(1)
+        self.trigger = try reader.plain(2)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.webhook == right.webhook else { return false }
+        guard left.trigger.hasSameBytes(as: right.trigger) else { return false }
+        return true
+    }
+}
+
+/// The actions of one run of triggers, with the directory's data about them.
+package struct TriggerOrder: Hashable, Sendable, ProtoMessage, CustomReflectable {
+    package struct Note: Hashable, Sendable, ProtoMessage {
+        package var text: String
+        /// See `CaseCommand.named`.
+        package var named: [Actor]
+
+        package init(
+            text: String = "",
+            named: [Actor] = []
+        ) {
+            self.text = text
+            self.named = named
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.repeated(2, self.named)
+            writer.plain(1, self.text)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.text = try reader.plain(1)
+            self.named = try reader.repeated(2)
+        }
+
+        package static func == (left: Self, right: Self) -> Bool {
+            guard left.text.hasSameBytes(as: right.text) else { return false }
+            guard left.named == right.named else { return false }
+            return true
+        }
+    }
+
+    struct Fields: Hashable, Sendable {
+        internal var run: TriggerRun
+        internal var removeTags: [String]
+        internal var addTags: [String]
+        internal var priority: Priority?
+        internal var fields: [NamedValue]
+        internal var queue: QueueRef?
+        internal var assignee: AgentInfo?
+        internal var notes: [TriggerOrder.Note]
+        internal var alerts: Bool
+        internal var email: String
+
+        internal init(
+            run: TriggerRun,
+            removeTags: [String] = [],
+            addTags: [String] = [],
+            priority: Priority? = nil,
+            fields: [NamedValue] = [],
+            queue: QueueRef? = nil,
+            assignee: AgentInfo? = nil,
+            notes: [TriggerOrder.Note] = [],
+            alerts: Bool = false,
+            email: String = ""
+        ) {
+            self.run = run
+            self.removeTags = removeTags
+            self.addTags = addTags
+            self.priority = priority
+            self.fields = fields
+            self.queue = queue
+            self.assignee = assignee
+            self.notes = notes
+            self.alerts = alerts
+            self.email = email
+        }
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(10, self.email)
+            writer.plain(9, self.alerts)
+            writer.repeated(8, self.notes)
+            writer.optional(7, self.assignee)
+            writer.optional(6, self.queue)
+            writer.repeated(5, self.fields)
+            writer.optional(4, self.priority)
+            writer.repeated(3, self.addTags)
+            writer.repeated(2, self.removeTags)
+            writer.plain(1, self.run)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.run = try reader.plain(1)
+            self.removeTags = try reader.repeated(2)
+            self.addTags = try reader.repeated(3)
+            self.priority = try reader.optional(4)
+            self.fields = try reader.repeated(5)
+            self.queue = try reader.optional(6)
+            self.assignee = try reader.optional(7)
+            self.notes = try reader.repeated(8)
+            self.alerts = try reader.plain(9)
+            self.email = try reader.plain(10)
+        }
+
+        internal static func == (left: Self, right: Self) -> Bool {
+            guard left.run == right.run else { return false }
+            guard left.removeTags.hasSameBytes(as: right.removeTags) else { return false }
+            guard left.addTags.hasSameBytes(as: right.addTags) else { return false }
+            guard left.priority == right.priority else { return false }
+            guard left.fields == right.fields else { return false }
+            guard left.queue == right.queue else { return false }
+            guard left.assignee == right.assignee else { return false }
+            guard left.notes == right.notes else { return false }
+            guard left.alerts == right.alerts else { return false }
+            guard left.email.hasSameBytes(as: right.email) else { return false }
+            return true
+        }
+    }
+
+    var box: Box<Fields>
+
+    package var run: TriggerRun {
+        get { box.value.run }
+        _modify { Box.makeUnique(&box); yield &box.value.run }
+    }
+    package var removeTags: [String] {
+        get { box.value.removeTags }
+        _modify { Box.makeUnique(&box); yield &box.value.removeTags }
+    }
+    package var addTags: [String] {
+        get { box.value.addTags }
+        _modify { Box.makeUnique(&box); yield &box.value.addTags }
+    }
+    package var priority: Priority? {
+        get { box.value.priority }
+        _modify { Box.makeUnique(&box); yield &box.value.priority }
+    }
+    package var fields: [NamedValue] {
+        get { box.value.fields }
+        _modify { Box.makeUnique(&box); yield &box.value.fields }
+    }
+    package var queue: QueueRef? {
+        get { box.value.queue }
+        _modify { Box.makeUnique(&box); yield &box.value.queue }
+    }
+    package var assignee: AgentInfo? {
+        get { box.value.assignee }
+        _modify { Box.makeUnique(&box); yield &box.value.assignee }
+    }
+    package var notes: [TriggerOrder.Note] {
+        get { box.value.notes }
+        _modify { Box.makeUnique(&box); yield &box.value.notes }
+    }
+    package var alerts: Bool {
+        get { box.value.alerts }
+        _modify { Box.makeUnique(&box); yield &box.value.alerts }
+    }
+    /// The text of an email to the customer, or empty. The shard fills in `{number}`.
+    package var email: String {
+        get { box.value.email }
+        _modify { Box.makeUnique(&box); yield &box.value.email }
+    }
+
+    package init(
+        run: TriggerRun,
+        removeTags: [String] = [],
+        addTags: [String] = [],
+        priority: Priority? = nil,
+        fields: [NamedValue] = [],
+        queue: QueueRef? = nil,
+        assignee: AgentInfo? = nil,
+        notes: [TriggerOrder.Note] = [],
+        alerts: Bool = false,
+        email: String = ""
+    ) {
+        box = Box(Fields(run: run, removeTags: removeTags, addTags: addTags, priority: priority, fields: fields, queue: queue, assignee: assignee, notes: notes, alerts: alerts, email: email))
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 }
 
 /// The values that a chat would have got from triggers if it had begun with a later line.
@@ -2040,22 +2304,27 @@ package struct LineTriggers: Hashable, Sendable, ProtoMessage {
     package var priority: Priority
     package var tags: [String]
     package var fields: [NamedValue]
+    /// See `NewCase.trigger_order`.
+    package var order: TriggerOrder?
 
     package init(
         run: TriggerRun,
         queue: QueueRef,
         priority: Priority,
         tags: [String] = [],
-        fields: [NamedValue] = []
+        fields: [NamedValue] = [],
+        order: TriggerOrder? = nil
     ) {
         self.run = run
         self.queue = queue
         self.priority = priority
         self.tags = tags
         self.fields = fields
+        self.order = order
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(6, self.order)
         writer.repeated(5, self.fields)
         writer.repeated(4, self.tags)
         writer.plain(3, self.priority)
@@ -2069,6 +2338,7 @@ package struct LineTriggers: Hashable, Sendable, ProtoMessage {
         self.priority = try reader.plain(3)
         self.tags = try reader.repeated(4)
         self.fields = try reader.repeated(5)
+        self.order = try reader.optional(6)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
@@ -2077,6 +2347,7 @@ package struct LineTriggers: Hashable, Sendable, ProtoMessage {
         guard left.priority == right.priority else { return false }
         guard left.tags.hasSameBytes(as: right.tags) else { return false }
         guard left.fields == right.fields else { return false }
+        guard left.order == right.order else { return false }
         return true
     }
 }

@@ -717,7 +717,7 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
     case repliesUnseen(after: UInt64, mail: Interaction?)
     /// A phone system or a timer reported an event of a phone call.
     indirect case callChanged(CallChange)
-    /// Triggers acted when the case was created.
+    /// Triggers acted. After a change or on time, the events of their actions follow.
     indirect case triggered(TriggerRun)
     /// This case was merged into the named one.
     case mergedInto(CaseID)

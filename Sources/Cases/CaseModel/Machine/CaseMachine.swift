@@ -131,7 +131,7 @@ package enum CaseMachine {
             if new.offersArticles { text.articles = new.offer }
             events.append(.commentAdded(text, byThirdParty: false))
         }
-        if let run = new.triggerRun { events.append(.triggered(run)) }
+        if let run = new.triggerRun, new.triggerOrder == nil { events.append(.triggered(run)) }
         if let call = new.call {
             let record = CaseRecord.beginning(new, id: id, at: at)
                 .applying(events, by: actor, action: action, at: at)

@@ -118,6 +118,11 @@ extension CaseMachine {
                 try compoundStep(record, command, at: at, facts: facts)
             }
         }
+        if let record, case .runTriggers(let order) = command.action {
+            return Result { () throws(CaseRefusal) in
+                try triggerStep(record, command, order, at: at, facts: facts)
+            }
+        }
         return decide(record, command, at: at, facts: facts, newID: newID).map { events in
             let authored = command.relayed(on: record) ?? command
             return apply(events, of: authored, to: record, at: at, newID: newID, facts)

@@ -177,6 +177,8 @@ extension CommandContext {
             return [.replyHeld(reason)]
         case .signIn(let subject, let name, let address):
             return signInEvents(as: subject, name: name, address: address)
+        case .runTriggers(let order):
+            return [triggered(order.run)]
         case .endChat:
             return [.fieldChanged(name: FieldName.chatEnded, from: "", to: "yes")]
         case .followQueue(let team):

@@ -130,6 +130,8 @@ struct CommandContext {
             throw .wrongStatus(action: command.action.name, status: record.status)
         case .replyWaits, .hasScheduledReply:
             try checkSchedule(mustWait: rule == .replyWaits)
+        case .notRunYet:
+            try checkNotRunYet()
         case .notOwn:
             guard record.assignee == actor.id else { return }
             throw .invalid(field: "case_id", reason: "is your own case: a colleague must review it")
@@ -251,7 +253,10 @@ struct CommandContext {
 extension CaseCommand {
     /// The new assignee if the command changes the assignment: the agent that it names, or
     /// otherwise the actor.
-    package var candidate: UserID { action.agent?.id ?? changes?.assignee?.id ?? actor.id }
+    package var candidate: UserID {
+        if case .runTriggers(let order) = action, let agent = order.assignee { return agent.id }
+        return action.agent?.id ?? changes?.assignee?.id ?? actor.id
+    }
 
     /// Whether the coordinator must first reserve capacity, so that the new assignee stays within
     /// their case limit. False when a case returns to its former assignee or a supervisor reassigns

@@ -143,7 +143,7 @@ enum ContentCheck {
         checked.acknowledgement = ""
         checked.call = nil
         checked.formerAssignee = nil
-        checked.triggerRun = nil
+        (checked.triggerRun, checked.triggerOrder) = (nil, nil)
         checked.title = new.shownTitle
         checked.tags = new.tags.sortedByBytes().withoutNeighbours { $0.hasSameBytes(as: $1) }
         checked.fields = new.fields.sorted { $0.name.precedesByBytes($1.name) }

@@ -160,6 +160,9 @@ package struct Transition: Hashable, Sendable {
         case replyWaits
         /// The case has a scheduled reply, or the draft that it has become.
         case hasScheduledReply
+        /// Triggers have not answered this change yet, none of these time triggers has run in this
+        /// stay, and the case has not stopped its triggers for the day.
+        case notRunYet
     }
 
     /// The side effects of a transition.

@@ -37,7 +37,7 @@ extension CaseMachine {
         Row([.new], .escalate, by: .aiAgent, to: .status(.escalated)),
         Row([.new] + inProgress, .escalate, by: [.teamAgent, .supervisor, .aiAssignee], to: .status(.escalated), guards: [.notForSupervisors, .ownIfAccepted]),
         Row(live, .supervisorAlert, by: .system, to: .same, guards: [.notAlertedYet]),
-        Row(live, .dismissAlert, by: .supervisor, to: .same, guards: [.hasOpenAlert]),
+        Row(beforeClosed + ended, .dismissAlert, by: .supervisor, to: .same, guards: [.hasOpenAlert]),
         Row(live, .transferToQueue, by: staff, to: .status(.new), guards: [.notForSupervisors, .ownIfAccepted]),
         Row([.new], .undoTransfer, by: .mover, to: .asBeforeMove),
         Row(beforeClosed + [.deleted], .followQueue, by: .system, to: .same, guards: [.notErased]),
@@ -174,6 +174,8 @@ extension CaseMachine {
         Row(beforeClosed, .attachInteraction, by: [.teamAgent, .supervisor, .aiAgent], to: .same),
         Row(beforeClosed, .update, by: [.teamAgent, .supervisor, .aiAgent], to: .same, guards: [.notForSupervisors, .contactStays]),
         Row(ended, .update, by: [.teamAgent, .supervisor, .integration], to: .same, guards: [.externalIDOnly]),
+        // The run's queue and assignee then take the rows of integrations.
+        Row(beforeClosed + ended, .runTriggers, by: .system, to: .same, guards: [.notRunYet]),
         Row(beforeClosed, .forward, by: staff, to: .same, guards: [.notForSupervisors]),
         Row(beforeClosed, .markSender, by: staff, to: .same, guards: [.notForSupervisors]),
         Row(beforeClosed + ended, .split, by: [.teamAgent, .supervisor], to: .same),

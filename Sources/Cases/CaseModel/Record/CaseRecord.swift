@@ -88,6 +88,7 @@ extension CaseRecord {
             priority: .normal,
             queuedAt: at
         )
+        statusSince = at
     }
 
     /// The case's status. For a deleted case that can still be restored, this is the status before

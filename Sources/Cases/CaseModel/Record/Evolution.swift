@@ -31,6 +31,7 @@ extension CaseRecord {
             next.applyToVisibilityAndWaits(event, by: actor, at: at)
             if event.mustBeRead(from: actor.role) { next.messageVersion = version + 1 }
         }
+        next.trackStay(since: self, at: at)
         next.setAssistantTurn(after: events, by: actor, at: at)
         // The customer of an AI agent's case is not the one who owes a reply.
         if action == .noReply, assigneeRole == .aiAgent { next.isUnanswered = false }
@@ -84,7 +85,7 @@ extension CaseRecord {
         case .statusChanged(let from, let to, _, _):
             if action == .rejectSolution {
                 isRejected = true
-                if from == .resolved { alerts = [] }
+                if from == .resolved { alerts.removeAll { $0.reason != .trigger } }
                 waitsSince = waitsSince ?? at
             }
             enter(to, from: from, by: action, at: at)
@@ -219,7 +220,9 @@ extension CaseRecord {
             )
         case .replyHeld(let reason): schedule?.holdReason = reason
         case .scheduleEnded: schedule = nil
-        case .triggered(let run): spam = run.spam ?? spam
+        case .triggered(let run):
+            spam = run.spam ?? spam
+            mark(run, at: at)
         case .noteAdded, .repliesUnseen:
             break
         }
@@ -280,6 +283,10 @@ extension CaseRecord {
             }
             waitsSince = nil
         } else if action == .remind {
+            noReply?.isReminded = true
+            noReply?.remindedAt = at
+        } else if action == .runTriggers {
+            // The trigger's email takes the place of the queue's reminder.
             noReply?.isReminded = true
         }
         guard role.isStaff || action == .noReply, message.chat == nil else { return }
@@ -411,6 +418,7 @@ extension CaseRecord {
         } else {
             isSolutionAnswered = false
             draftEntry = 0
+            if from.isLive { alerts.removeAll { $0.reason == .trigger } }
         }
         if action == .undoTransfer, let move { undo(move) }
         if to == .closed { closedAt = at }
@@ -479,6 +487,7 @@ extension CaseRecord {
         assistance = nil
         (milestones, backlogSince) = ([], nil)
         schedule = nil
+        triggerMarks = nil
         senders = []
         lastMessage = nil
         alsoFor = []
@@ -554,7 +563,8 @@ extension ActionName {
     var isMark: Bool {
         switch self {
         case .delivered, .deliveryFailed, .sla, .draft, .remind, .markRead, .supervisorAlert,
-            .dismissAlert, .followQueue, .review, .emailReplies, .reportCall, .unlinkMerge:
+            .dismissAlert, .followQueue, .review, .emailReplies, .reportCall, .unlinkMerge,
+            .runTriggers:
             true
         default: false
         }

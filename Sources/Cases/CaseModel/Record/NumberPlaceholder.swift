@@ -16,7 +16,7 @@ extension NewCase {
 extension String {
     /// Returns nil for a text without braces. Compares bytes, because replicas must agree whatever
     /// their Unicode tables.
-    fileprivate func filling(_ number: CaseNumber) -> String? {
+    func filling(_ number: CaseNumber) -> String? {
         guard utf8.contains(UInt8(ascii: "{")) else { return nil }
         let placeholder = Array("{number}".utf8)
         var (filled, rest): ([UInt8], ArraySlice<UInt8>) = ([], Array(utf8)[...])

@@ -29,6 +29,7 @@ extension NewCase {
             new.spam = nil
         } else {
             (new.acknowledgement, new.assistantLimit, new.offer) = ("", nil, nil)
+            new.triggerOrder = nil
         }
         if new.spam?.reason == .suspended {
             new.tags = Array(tags.prefix(CaseLimits.tagsMax - 1)) + [CaseLimits.suspendedTag]

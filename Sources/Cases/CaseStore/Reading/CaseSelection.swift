@@ -93,9 +93,7 @@ struct CaseSelection {
         // A query for deleted cases must also read the `archived` table, because archived cases
         // stay there when they are erased.
         guard part == .archived else { return true }
-        guard query.sort != .queue, query.sort != .due, query.alertedIn == nil,
-            query.mentioned == nil
-        else {
+        guard query.sort != .queue, query.sort != .due, query.mentioned == nil else {
             return false
         }
         return query.statuses.isEmpty || query.statuses.contains(.archived)

@@ -114,7 +114,7 @@ extension CaseSelection {
         if query.externalID != nil { return "INDEXED BY \(part.table)_external" }
         if query.isOfRequester { return "INDEXED BY \(part.table)_requested" }
         if query.isInCall || query.mentioned != nil { return "NOT INDEXED" }
-        if query.alertedIn != nil { return "INDEXED BY cases_needing_help" }
+        if query.alertedIn != nil { return "INDEXED BY \(part.table)_needing_help" }
         if query.isUnread { return "INDEXED BY \(part.table)_unread" }
         return rows == .doubtful ? "INDEXED BY cases_elsewhere" : nil
     }

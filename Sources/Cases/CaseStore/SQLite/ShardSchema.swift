@@ -8,7 +8,7 @@ import ReplicaStore
 enum ShardSchema {
     /// "CaSh" in ASCII.
     static let applicationID: Int64 = 0x4361_5368
-    static let version: Int64 = 13
+    static let version: Int64 = 14
 
     static let format = FileFormat(applicationID: applicationID, version: version, schema: sql)
 
@@ -33,6 +33,7 @@ enum ShardSchema {
         ranked_at INTEGER,
         words TEXT NOT NULL,
         external_id TEXT,
+        status_since INTEGER,
         record BLOB NOT NULL
         """
 
@@ -85,6 +86,7 @@ enum ShardSchema {
         CREATE INDEX cases_requested ON cases (requester, id);
         CREATE INDEX cases_words ON cases (closed_at, id, words);
         CREATE INDEX cases_external ON cases (external_id) WHERE external_id IS NOT NULL;
+        CREATE INDEX cases_staying ON cases (status, status_since) WHERE status_since IS NOT NULL;
         CREATE TABLE timers (
             at INTEGER NOT NULL,
             case_id INTEGER NOT NULL,
@@ -130,6 +132,7 @@ enum ShardSchema {
         CREATE TABLE archived (\(caseColumns));
         CREATE INDEX archived_number ON archived (number);
         CREATE INDEX archived_unread ON archived (assignee, id) WHERE unread = 1;
+        CREATE INDEX archived_needing_help ON archived (queue, id) WHERE turn = 4;
         CREATE INDEX archived_updated ON archived (updated_at, id);
         CREATE INDEX archived_requested ON archived (requester, id);
         CREATE INDEX archived_words ON archived (closed_at, id, words);

@@ -60,6 +60,10 @@ private struct CaseColumn: Sendable {
         CaseColumn(name: "shared") { .integer($0.record.isShared ? 1 : 0) },
         CaseColumn(name: "promised_at") { .integer($0.record.slaDueAt?.rawValue) },
         CaseColumn(name: "ranked_at") { .integer($0.record.rankedAt?.rawValue) },
+        CaseColumn(name: "status_since") {
+            let waits = $0.record.status.isLive || $0.record.status == .resolved
+            return .integer(waits ? $0.record.statusSince.rawValue : nil)
+        },
         CaseColumn(name: "words", isSteady: true) {
             .words(title: $0.record.title, $0.record.requester)
         },

@@ -15,11 +15,6 @@ struct TimerTable {
     /// Holds the closings, reminders and scheduled replies that fell due after their queue's
     /// mailboxes were last read.
     struct UnreadMail {
-        /// The longest wait. A mailbox that nobody repairs must not keep cases open for ever.
-        static let waitMax = TimeSpan.days(3)
-        /// A mailbox that was read this recently works, and is read again at once.
-        private static let workingAge = TimeSpan.seconds(60)
-
         private let reads: [MailboxRead]
         private let now: Timestamp
         /// The time to look at the skipped timers again. Nil if none was skipped.
@@ -28,27 +23,21 @@ struct TimerTable {
         init(_ reads: [MailboxRead], now: Timestamp) { (self.reads, self.now) = (reads, now) }
 
         fileprivate func mayHold(_ timer: CaseTimer) -> Bool {
-            !reads.isEmpty && timer.at <= now && timer.at + Self.waitMax > now
+            !reads.isEmpty && timer.at <= now && timer.at + MailboxRead.waitMax > now
                 && (timer.kind == .sendReply || TimerTable.awaitingReply.contains(timer.kind))
         }
 
         /// Returns the time up to which all email that could stop the timer has been read.
         func readAt(for timer: CaseTimer, in queue: String) -> Timestamp {
-            var awaited = reads.filter { $0.queue.rawValue.hasSameBytes(as: queue) }
-            if timer.kind == .sendReply {
-                // The customer of a transferred case writes to the former queue's address.
-                let isWithout = awaited.isEmpty
-                awaited += reads.filter { isWithout || $0.at + Self.workingAge > now }
-            }
-            return awaited.map(\.at).min() ?? .distantFuture
+            reads.readAt(for: queue, orAnyWorking: timer.kind == .sendReply, at: now)
         }
 
         fileprivate mutating func holds(_ timer: CaseTimer, in queue: String) -> Bool {
             let readAt = readAt(for: timer, in: queue)
             guard readAt < timer.at else { return false }
-            let works = readAt + Self.workingAge > now
+            let works = readAt + MailboxRead.workingAge > now
             // A reply's time is exact, also under a new coordinator that has read no mailbox yet.
-            let isUrgent = timer.kind == .sendReply && timer.at + Self.workingAge > now
+            let isUrgent = timer.kind == .sendReply && timer.at + MailboxRead.workingAge > now
             let next = now + TimeSpan(milliseconds: isUrgent ? 50 : works ? 400 : 5_000)
             retryAt = min(retryAt ?? next, next)
             return true

@@ -124,6 +124,11 @@ extension ShardWriter {
                 memory.state.nextDeliveryAt = try deliveries.first()
             }
             try write(step, command, over: stored, &changes)
+            if let further = command.triggerCommand(after: step),
+                case .success(let receipt) = try execute(further, &changes)
+            {
+                return .success(receipt)
+            }
             return .success(step.receipt)
         }
     }

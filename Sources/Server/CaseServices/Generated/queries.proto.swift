@@ -55,6 +55,8 @@ enum ShardQuestion {
         191: ListAssisted.self,
         192: ReadOpenQuestions.self,
         240: ReadNotifications.self,
+        155: ReadTriggerChanges.self,
+        156: ReadDueCases.self,
         241: ReadWebhookEvent.self,
         242: ReadLatestErasure.self
     ]
@@ -105,6 +107,8 @@ extension CountAssisted { static let fieldNumber: UInt64 = 190 }
 extension ListAssisted { static let fieldNumber: UInt64 = 191 }
 extension ReadOpenQuestions { static let fieldNumber: UInt64 = 192 }
 extension ReadNotifications { static let fieldNumber: UInt64 = 240 }
+extension ReadTriggerChanges { static let fieldNumber: UInt64 = 155 }
+extension ReadDueCases { static let fieldNumber: UInt64 = 156 }
 extension ReadWebhookEvent { static let fieldNumber: UInt64 = 241 }
 extension ReadLatestErasure { static let fieldNumber: UInt64 = 242 }
 
@@ -444,19 +448,31 @@ package struct ReadCreation: Hashable, Sendable, ProtoMessage {
     package struct Creation: Hashable, Sendable, ProtoMessage {
         /// The case, in the queue that it had before any trigger acted.
         package var new: NewCase
+        /// In a chat that began without a topic, the triggers that have acted so far.
+        package var triggerNames: [String]
 
         package init(
-            new: NewCase
+            new: NewCase,
+            triggerNames: [String] = []
         ) {
             self.new = new
+            self.triggerNames = triggerNames
         }
 
         package func writeFields(to writer: inout ProtoWriter) {
+            writer.repeated(155, self.triggerNames)
             writer.plain(1, self.new)
         }
 
         package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
             self.new = try reader.plain(1)
+            self.triggerNames = try reader.repeated(155)
+        }
+
+        package static func == (left: Self, right: Self) -> Bool {
+            guard left.new == right.new else { return false }
+            guard left.triggerNames.hasSameBytes(as: right.triggerNames) else { return false }
+            return true
         }
     }
 
@@ -2395,6 +2411,7 @@ package struct ReadWebhookEvent: Hashable, Sendable, ProtoMessage, CustomReflect
         internal var heldThrough: UInt64
         internal var skipsHeld: Bool
         internal var isResend: Bool
+        internal var webhook: UInt64
 
         internal init(
             caller: Actor,
@@ -2404,7 +2421,8 @@ package struct ReadWebhookEvent: Hashable, Sendable, ProtoMessage, CustomReflect
             held: String = "",
             heldThrough: UInt64 = 0,
             skipsHeld: Bool = false,
-            isResend: Bool = false
+            isResend: Bool = false,
+            webhook: UInt64 = 0
         ) {
             self.caller = caller
             self.after = after
@@ -2414,9 +2432,11 @@ package struct ReadWebhookEvent: Hashable, Sendable, ProtoMessage, CustomReflect
             self.heldThrough = heldThrough
             self.skipsHeld = skipsHeld
             self.isResend = isResend
+            self.webhook = webhook
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(9, self.webhook)
             writer.plain(8, self.isResend)
             writer.plain(7, self.skipsHeld)
             writer.plain(6, self.heldThrough)
@@ -2436,6 +2456,7 @@ package struct ReadWebhookEvent: Hashable, Sendable, ProtoMessage, CustomReflect
             self.heldThrough = try reader.plain(6)
             self.skipsHeld = try reader.plain(7)
             self.isResend = try reader.plain(8)
+            self.webhook = try reader.plain(9)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -2447,6 +2468,7 @@ package struct ReadWebhookEvent: Hashable, Sendable, ProtoMessage, CustomReflect
             guard left.heldThrough == right.heldThrough else { return false }
             guard left.skipsHeld == right.skipsHeld else { return false }
             guard left.isResend == right.isResend else { return false }
+            guard left.webhook == right.webhook else { return false }
             return true
         }
     }
@@ -2492,6 +2514,11 @@ package struct ReadWebhookEvent: Hashable, Sendable, ProtoMessage, CustomReflect
         get { box.value.isResend }
         _modify { Box.makeUnique(&box); yield &box.value.isResend }
     }
+    /// See `Webhook.serial`.
+    package var webhook: UInt64 {
+        get { box.value.webhook }
+        _modify { Box.makeUnique(&box); yield &box.value.webhook }
+    }
 
     package init(
         caller: Actor,
@@ -2501,9 +2528,10 @@ package struct ReadWebhookEvent: Hashable, Sendable, ProtoMessage, CustomReflect
         held: String = "",
         heldThrough: UInt64 = 0,
         skipsHeld: Bool = false,
-        isResend: Bool = false
+        isResend: Bool = false,
+        webhook: UInt64 = 0
     ) {
-        box = Box(Fields(caller: caller, after: after, events: events, isForPeople: isForPeople, held: held, heldThrough: heldThrough, skipsHeld: skipsHeld, isResend: isResend))
+        box = Box(Fields(caller: caller, after: after, events: events, isForPeople: isForPeople, held: held, heldThrough: heldThrough, skipsHeld: skipsHeld, isResend: isResend, webhook: webhook))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -2511,6 +2539,222 @@ package struct ReadWebhookEvent: Hashable, Sendable, ProtoMessage, CustomReflect
     package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+}
+
+/// Finds the next changes on which a trigger may run.
+package struct ReadTriggerChanges: Hashable, Sendable, ProtoMessage {
+    package struct Answer: Hashable, Sendable, ProtoMessage {
+        /// The last position that was examined.
+        package var position: UInt64
+        package var hasMore: Bool
+        /// In the feed's order, and at most one of each case.
+        package var changes: [ReadTriggerChanges.Change]
+
+        package init(
+            position: UInt64 = 0,
+            hasMore: Bool = false,
+            changes: [ReadTriggerChanges.Change] = []
+        ) {
+            self.position = position
+            self.hasMore = hasMore
+            self.changes = changes
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.repeated(3, self.changes)
+            writer.plain(2, self.hasMore)
+            writer.plain(1, self.position)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.position = try reader.plain(1)
+            self.hasMore = try reader.plain(2)
+            self.changes = try reader.repeated(3)
+        }
+    }
+
+    package struct Change: Hashable, Sendable, ProtoMessage {
+        package var position: UInt64
+        /// The case as it is now.
+        package var record: CaseRecord
+        /// The change itself, and then the later ones without their messages.
+        package var versions: [CaseVersion]
+
+        package init(
+            position: UInt64 = 0,
+            record: CaseRecord,
+            versions: [CaseVersion] = []
+        ) {
+            self.position = position
+            self.record = record
+            self.versions = versions
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.repeated(3, self.versions)
+            writer.plain(2, self.record)
+            writer.plain(1, self.position)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.position = try reader.plain(1)
+            self.record = try reader.plain(2)
+            self.versions = try reader.repeated(3)
+        }
+    }
+
+    /// A position of the feed.
+    package var after: UInt64
+    /// Earlier changes are passed over without being read.
+    package var since: Timestamp
+    package var kinds: [TriggerWhen]
+
+    package init(
+        after: UInt64 = 0,
+        since: Timestamp,
+        kinds: [TriggerWhen] = []
+    ) {
+        self.after = after
+        self.since = since
+        self.kinds = kinds
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(3, self.kinds)
+        writer.plain(2, self.since)
+        writer.plain(1, self.after)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.after = try reader.plain(1)
+        self.since = try reader.plain(2)
+        self.kinds = try reader.repeated(3)
+    }
+}
+
+/// The events of one command on a case.
+package struct CaseVersion: Hashable, Sendable, ProtoMessage {
+    package var number: UInt64
+    package var at: Timestamp
+    package var role: Role
+    package var events: [CaseEvent]
+
+    package init(
+        number: UInt64 = 0,
+        at: Timestamp,
+        role: Role,
+        events: [CaseEvent] = []
+    ) {
+        self.number = number
+        self.at = at
+        self.role = role
+        self.events = events
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(4, self.events)
+        writer.plain(3, self.role)
+        writer.plain(2, self.at)
+        writer.plain(1, self.number)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.number = try reader.plain(1)
+        self.at = try reader.plain(2)
+        self.role = try reader.plain(3)
+        self.events = try reader.repeated(4)
+    }
+}
+
+/// Reads a page of the cases for which a time trigger may be due. A case may come more than once.
+package struct ReadDueCases: Hashable, Sendable, ProtoMessage {
+    /// The cases that got this status between the two times, both included.
+    package struct Stays: Hashable, Sendable, ProtoMessage {
+        package var status: CaseStatus
+        package var from: Timestamp
+        package var through: Timestamp
+
+        package init(
+            status: CaseStatus,
+            from: Timestamp,
+            through: Timestamp
+        ) {
+            self.status = status
+            self.from = from
+            self.through = through
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(3, self.through)
+            writer.plain(2, self.from)
+            writer.plain(1, self.status)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.status = try reader.plain(1)
+            self.from = try reader.plain(2)
+            self.through = try reader.plain(3)
+        }
+    }
+
+    package struct Answer: Hashable, Sendable, ProtoMessage {
+        package var records: [CaseRecord]
+        /// The query for the next page. Nil on the last.
+        package var rest: ReadDueCases?
+
+        package init(
+            records: [CaseRecord] = [],
+            rest: ReadDueCases? = nil
+        ) {
+            self.records = records
+            self.rest = rest
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(2, self.rest)
+            writer.repeated(1, self.records)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.records = try reader.repeated(1)
+            self.rest = try reader.optional(2)
+        }
+    }
+
+    package var ranges: [ReadDueCases.Stays]
+    /// If set, also the cases that have changed from this time on.
+    package var updatedSince: Timestamp?
+    /// Also these cases.
+    package var ids: [CaseID]
+    /// The last case of the page before, if that ended within the first range, or within the changed
+    /// cases. The range then begins at that case's time.
+    package var afterID: UInt64
+
+    package init(
+        ranges: [ReadDueCases.Stays] = [],
+        updatedSince: Timestamp? = nil,
+        ids: [CaseID] = [],
+        afterID: UInt64 = 0
+    ) {
+        self.ranges = ranges
+        self.updatedSince = updatedSince
+        self.ids = ids
+        self.afterID = afterID
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.afterID)
+        writer.repeated(3, self.ids)
+        writer.optional(2, self.updatedSince)
+        writer.repeated(1, self.ranges)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.ranges = try reader.repeated(1)
+        self.updatedSince = try reader.optional(2)
+        self.ids = try reader.repeated(3)
+        self.afterID = try reader.plain(4)
+    }
 }
 
 /// Reads the time at which a shard last recorded the erasure of a customer.

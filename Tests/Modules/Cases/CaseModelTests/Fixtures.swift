@@ -210,6 +210,8 @@ enum Fixture {
         case .markRead: return .markRead
         case .signIn: return .signIn(subject: "17", name: "Ann Lind", email: "ann@example.com")
         case .endChat: return .endChat
+        case .runTriggers:
+            return .runTriggers(TriggerOrder(run: TriggerRun(names: ["A"], addressedTo: queue.id)))
         case .update: return .update(FieldUpdate(title: "Broken lamp, hall"))
         case .addTag: return .addTag("hall")
         case .removeTag: return .removeTag("lamp")

@@ -333,6 +333,10 @@ struct RandomValues {
         case .draft: .draft(text())
         case .sendLater: .sendLater(text: text(), sendAt: time(), resolves: flag())
         case .cancelSend: .cancelSend(entry: number(), discard: flag())
+        case .runTriggers:
+            .runTriggers(
+                TriggerOrder(run: triggerRun(), addTags: list { $0.text() }, email: text())
+            )
         case .holdReply: .holdReply(pick(HoldReason.allCases))
         case .signIn: .signIn(subject: text(), name: text(), email: text())
         case .assign: .assign(agentInfo())

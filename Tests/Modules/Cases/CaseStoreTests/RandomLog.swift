@@ -240,7 +240,9 @@ struct RandomLog {
             )
             new.chatWidget = "shop"
             if address.isEmpty {
-                new.triggerRun = TriggerRun(names: ["A"], addressedTo: new.queue.id)
+                let run = TriggerRun(names: ["A"], addressedTo: new.queue.id)
+                new.triggerRun = run
+                new.triggerOrder = TriggerOrder(run: run, alerts: true)
             }
             return onCase(command(People.mail, .create(new)))
         }

@@ -119,7 +119,7 @@ import Testing
         }
         (expected.workedOnSince, back.workedOnSince) = (nil, nil)
         (expected.standInDueAt, back.standInDueAt) = (nil, nil)
-        back.backlogSince = nil
+        (back.backlogSince, back.statusSince) = (nil, expected.statusSince)
         #expect(back == expected)
     }
 

@@ -58,6 +58,7 @@ enum GoldenPage {
           attach-interaction  staff=
           supervisor-alert       SYS=
           dismiss-alert       S=
+          run-triggers        SYS=
           follow-queue        SYS=
           undo-transfer           A>open S>open
           email-replies       SYS=
@@ -101,6 +102,7 @@ enum GoldenPage {
           attach-interaction  staff=
           supervisor-alert       SYS=
           dismiss-alert       S=
+          run-triggers        SYS=
           follow-queue        SYS=
           email-replies       SYS=
           delivered           SYS=
@@ -146,6 +148,7 @@ enum GoldenPage {
           attach-interaction  staff=
           supervisor-alert       SYS=
           dismiss-alert       S= B=
+          run-triggers        SYS=
           follow-queue        SYS=
           email-replies       SYS=
           delivered           SYS=
@@ -191,6 +194,7 @@ enum GoldenPage {
           attach-interaction  staff=
           supervisor-alert       SYS=
           dismiss-alert       S= B=
+          run-triggers        SYS=
           follow-queue        SYS=
           email-replies       SYS=
           delivered           SYS=
@@ -236,6 +240,7 @@ enum GoldenPage {
           attach-interaction  staff=
           supervisor-alert       SYS=
           dismiss-alert       S= B=
+          run-triggers        SYS=
           follow-queue        SYS=
           email-replies       SYS=
           delivered           SYS=
@@ -281,6 +286,7 @@ enum GoldenPage {
           attach-interaction  staff=
           supervisor-alert       SYS=
           dismiss-alert       S= B=
+          run-triggers        SYS=
           follow-queue        SYS=
           email-replies       SYS=
           delivered           SYS=
@@ -300,6 +306,8 @@ enum GoldenPage {
           hold-reply          SYS>open
 
         resolved
+          dismiss-alert       S= B=
+          run-triggers        SYS=
           assign-to-me        A>open S>open
           accept-solution     R>closed
           reject-solution     R>open
@@ -337,6 +345,8 @@ enum GoldenPage {
           hold-reply          SYS>open
 
         closed
+          dismiss-alert       S= B=
+          run-triggers        SYS=
           archive             SYS>archived
           rate       R=
           mark-read           A= O= B= S=
@@ -355,6 +365,8 @@ enum GoldenPage {
           unlink-merge        A= O= B= S= SYS=
 
         archived
+          dismiss-alert       S= B=
+          run-triggers        SYS=
           rate       R=
           mark-read           A= O= B= S=
           automatic-reply     IN= C=

@@ -187,7 +187,7 @@ import Testing
                         }
                         if name == .dismissAlert {
                             record.alerts = [
-                                SupervisorAlertRecord(reason: .urgent, since: Fixture.now)
+                                SupervisorAlertRecord(reason: .trigger, since: Fixture.now)
                             ]
                         }
                         if name == .undoTransfer, who == .agent || who == .supervisor {

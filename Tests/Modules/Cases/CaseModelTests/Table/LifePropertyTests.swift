@@ -290,14 +290,14 @@ private struct Life {
             .delivered, .deliveryFailed, .sla, .draft, .supervisorAlert, .dismissAlert,
             .followQueue,
             .review,
-            .remind, .markRead, .emailReplies, .reportCall, .unlinkMerge,
+            .remind, .markRead, .emailReplies, .reportCall, .unlinkMerge, .runTriggers,
         ].contains(action)
         if !isMark || before?.status != record.status { lastChange = record.version }
         // Invariant 9: actors can act only on cases that they may see.
         if let before { demand(CaseMachine.maySee(command.actor, before), "unseen", step) }
         // Invariant 11: only these actions are allowed after a case has ended.
         let afterEnd: Set<ActionName> = [
-            .split, .review, .redact,
+            .split, .review, .redact, .runTriggers, .dismissAlert,
             .archive, .rate, .link, .delete, .erase, .automaticReply, .delivered,
             .deliveryFailed, .markRead, .emailReplies, .reportCall, .undoMerge, .unlinkMerge,
         ]

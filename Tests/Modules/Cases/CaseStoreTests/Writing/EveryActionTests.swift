@@ -108,6 +108,8 @@ import Testing
         _ = try run(anna, .update(FieldUpdate(priority: .urgent)), one)
         _ = try run(People.system, .supervisorAlert(.urgent), one)
         _ = try run(People.boss, .dismissAlert, one)
+        let triggers = TriggerRun(names: ["A"], addressedTo: People.queue.id, answersVersion: 2)
+        _ = try run(People.system, .runTriggers(TriggerOrder(run: triggers, addTags: ["a"])), one)
         _ = try run(anna, .markSender(Sender(email: "ben@example.net", kind: .automated)), one)
         _ = try run(
             Actor(id: UserID("rita"), role: .reviewer, teams: [People.team]),
