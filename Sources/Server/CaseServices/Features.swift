@@ -177,9 +177,12 @@ package final class Features: Sendable {
         let assistant = AssistantJob(context: context, log: log)
         jobs.append { await assistant.run() }
 
-        let webhooks = WebhookJob(accounts: accounts, log: log)
+        let feeds = FeedJob(accounts: accounts, log: log)
         WebhookService(directory: directory, accounts: accounts).register(in: &router)
-        jobs.append { await webhooks.run() }
+        jobs.append { await feeds.run() }
+
+        let waits = TriggerWaitJob(context: context, mailboxes: mailboxes, log: log)
+        jobs.append { await waits.run() }
 
         cluster.register(in: &router)
 
@@ -220,7 +223,7 @@ package final class Features: Sendable {
             AttachmentService(cases: cases).upload
         )
 
-        listeners = [watch, mail, assistant, webhooks, context.suspectShards]
+        listeners = [watch, mail, assistant, feeds, context.suspectShards]
         self.jobs = jobs
     }
 

@@ -111,6 +111,8 @@ struct ConversationLog {
             {
                 continue
             }
+            // The cluster notes in English why it released a case. An event says the same.
+            if entry.kind == .note, transitions[entry.version]?.actionName == .release { continue }
             let isFirstUnread = readUpTo.map { entry.number > $0 } ?? false
             let mark: HTML? =
                 #" id="\#(id(of: entry))"\#(isFirstUnread ? " data-unread" : "")"#
@@ -133,8 +135,9 @@ struct ConversationLog {
             } else if let text = event.html {
                 lines += chat.end()
                 let step = Step(entry: entry, text: text)
-                // The customer's verdicts are never folded away.
-                if entry.kind == .rating || entry.actionName == .rejectSolution {
+                // The customer's verdicts are never folded away, nor is what a trigger left undone.
+                let isUndone = !entry.refusedActions.isEmpty || entry.field == "triggers_stopped"
+                if entry.kind == .rating || entry.actionName == .rejectSolution || isUndone {
                     lines += folded(steps) + folded([step], mark: mark)
                     if isFirstUnread { readUpTo = nil }
                     steps = []
@@ -181,8 +184,6 @@ struct ConversationLog {
 
     private func said(_ entry: Entry, _ mark: HTML?, reports: [Entry]) -> HTML? {
         switch entry.kind {
-        // The cluster notes in English why it released a case. An event says the same.
-        case .note where entry.role == .system && entry.channel == nil: return nil
         case .created, .reply, .interaction, .note, .review:
             guard !entry.chat.isEmpty else { return text(of: entry, mark, reports) }
             let lines = entry.chat.enumerated().map { index, line in
@@ -229,6 +230,7 @@ struct ConversationLog {
     /// `.ours`, because its sender can claim any address.
     private func side(of entry: Entry) -> Side {
         if entry.detail("automated") != nil { return .machine }
+        if entry.role == .system, entry.kind == .note, entry.channel == nil { return .notes }
         if entry.channel == .phone || entry.role == .system { return .ours }
         if entry.kind == .review { return .notes }
         if entry.kind == .note { return entry.role == .intake ? .machine : .notes }
@@ -272,7 +274,7 @@ struct ConversationLog {
             if !name.isEmpty, !email.isEmpty { return "\(name) (\(email))" }
             let known = [name, email, entry.detail("from") ?? "", entry.author.id]
             return known.first { !$0.isEmpty } ?? t("Unknown sender")
-        case .system: return t("Automatic email")
+        case .system: return entry.kind == .reply ? t("Automatic email") : t("Trigger")
         default: return entry.author.name.isEmpty ? name(entry.author.id) : entry.author.name
         }
     }

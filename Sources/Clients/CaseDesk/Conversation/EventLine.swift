@@ -20,8 +20,12 @@ struct EventLine {
     var html: HTML? {
         if let names = entry.triggerNames {
             let list = names.map { "“\($0)”" }.joined(separator: ", ")
-            return names.count == 1
+            let applied: HTML =
+                names.count == 1
                 ? t.markup("Trigger \(list) applied") : t.markup("Triggers \(list) applied")
+            let refused = entry.refusedActions.map { $0.sentence(t) }.joined(separator: " ")
+            return refused.isEmpty
+                ? applied : #"\#(applied). <span class="late">\#(refused)</span>"#
         }
         guard let sentence else { return nil }
         let reason = entry.kind == .assignment ? transition?.text ?? "" : entry.text
@@ -61,6 +65,8 @@ struct EventLine {
                 ? t.markup("Scheduled reply cancelled by \(actor)")
                 : t.markup("Scheduled reply not sent")
         case (.scheduledReply, "discarded"): t.markup("Scheduled reply removed by \(actor)")
+        case (.field, "triggers_stopped"):
+            t.markup("Triggers stopped: they have run 20 times in a day on this case")
         case (.field, _): fieldChange
         case (.rating, _):
             t.markup("\(actor) gave a satisfaction rating of \(entry.newValue) out of 5")
@@ -212,6 +218,7 @@ extension Language {
         case .responseOverdue: self("Supervisor alert: reply overdue")
         case .resolutionOverdue: self("Supervisor alert: resolution overdue")
         case .urgent: self("Supervisor alert: urgent")
+        case .trigger: self("Supervisor alert from a trigger")
         case nil: self("Supervisor alert")
         }
     }

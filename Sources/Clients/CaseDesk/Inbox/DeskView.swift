@@ -102,7 +102,8 @@ struct DeskView: Hashable, Sendable {
         case .mentions: CaseFilter.live + [.resolved, .closed]
         case .inProgress: [.assigned, .open]
         case .trash: []
-        case .due, .alerts: CaseFilter.live
+        case .due: CaseFilter.live
+        case .alerts: CaseFilter.live + [.resolved, .closed, .archived]
         case .mine, .assignee: [.assigned, .open, .parked, .pending, .resolved, .closed]
         case .all, .queue, .search, .customer, .saved:
             CaseFilter.live + [.resolved, .closed, .archived]

@@ -54,6 +54,7 @@ enum ProblemBanner {
         case .languageModel: t("Drafts and summaries are unavailable until it works again.")
         case .webhook: t("Its events wait, and are sent once it works again.")
         case .webhookSetAside: t("They are set aside until an admin resends or skips them.")
+        case .triggerLimit: t("They ran 20 times in a day, so they may be in a loop.")
         case .damagedData: t("You can keep working, but an admin should repair it today.")
         case .suspendedCases:
             t(
@@ -71,6 +72,7 @@ enum ProblemBanner {
         case .relay: problem.subject.isEmpty ? nil : SettingsSection.mailboxes.path
         case .webhook, .webhookSetAside:
             "\(SettingsSection.webhooks.path)?name=\(DeskView.encoded(problem.subject))"
+        case .triggerLimit: SettingsSection.triggers.path
         case .backup: SettingsSection.backup.path
         case .queueWithoutAgents: SettingsSection.people.path
         case .suspendedCases: SettingsSection.visitors.path

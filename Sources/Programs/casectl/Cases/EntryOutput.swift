@@ -1,5 +1,7 @@
 import CaseClient
+import CaseLabels
 import Primitives
+import Translations
 
 // Output formats for history entries.
 
@@ -13,8 +15,8 @@ extension Entry {
     /// The entry's message, formatted with its time and sender. Empty if the entry is neither a
     /// message nor an AI agent's hand-over.
     var conversation: String {
-        if let names = triggerNames {
-            let line = "\n\(Times.text(createdAtMs))  triggers: \(names.joined(separator: ", "))\n"
+        if let triggerRun {
+            let line = "\n\(Times.text(createdAtMs))  triggers: \(triggerRun)\n"
             return printable(line, keepLines: true)
         }
         guard [.created, .reply, .note, .draft, .interaction].contains(kind) || handOver != nil
@@ -41,6 +43,14 @@ extension Entry {
             text += "    [\(attachments.map(\.fileName).joined(separator: ", "))]\n"
         }
         return printable(text, keepLines: true)
+    }
+
+    /// The triggers that acted, and what they did not do. Nil for other entries.
+    private var triggerRun: String? {
+        if field == "triggers_stopped" { return "stopped after 20 runs in a day" }
+        guard let names = triggerNames else { return nil }
+        let refused = refusedActions.map { "[\($0.sentence(.english))]" }
+        return ([names.joined(separator: ", ")] + refused).joined(separator: "  ")
     }
 
     /// The author's ID, or else their address, name or type.
@@ -76,7 +86,7 @@ extension Entry {
 
     /// A one-line summary of the entry.
     var summary: String {
-        if let names = triggerNames { return "triggers  \(names.joined(separator: ", "))" }
+        if let triggerRun { return "triggers  \(triggerRun)" }
         var parts: [String] = []
         if !field.isEmpty { parts.append(field) }
         if entry > 0 { parts.append("entry \(entry)") }

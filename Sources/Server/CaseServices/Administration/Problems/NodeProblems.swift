@@ -12,6 +12,8 @@ final class NodeProblems: Sendable {
     private static let sendFailureLifetime = Duration.seconds(3_600)
     /// A server that defers this many attempts in a row has a problem. Single deferrals are normal.
     private static let deferralsMax = 3
+    /// A loop may stop many cases, and a few are enough to find it.
+    private static let stoppedCasesMax = 3
 
     private struct SendFailure {
         var words: String
@@ -23,6 +25,8 @@ final class NodeProblems: Sendable {
         var measured: [Problem] = []
         /// Keyed by the sending mailbox's address; the relay's key is empty.
         var sendFailures: [String: SendFailure] = [:]
+        /// The latest cases that have stopped their triggers, each with the time until which.
+        var stoppedCases: [(number: CaseNumber, until: Timestamp)] = []
         var queues: (directoryVersion: UInt64, problems: [Problem])?
     }
 
@@ -33,6 +37,24 @@ final class NodeProblems: Sendable {
         let relays = failures.filter { $0.value.deferrals >= Self.deferralsMax }
             .sorted { $0.key < $1.key }.map { Problem(.relay, of: $0.key, $0.value.words) }
         return Array((measured + relays).prefix(Problem.listMax))
+    }
+
+    func noteTriggersStopped(on number: CaseNumber, until end: Timestamp) {
+        state.withLock { state in
+            guard !state.stoppedCases.contains(where: { $0.number == number }) else { return }
+            state.stoppedCases.append((number, end))
+            state.stoppedCases = Array(state.stoppedCases.suffix(Self.stoppedCasesMax))
+        }
+    }
+
+    /// Returns a problem for each of those cases whose day is not over.
+    func stoppedTriggers(at now: Timestamp) -> [Problem] {
+        state.withLock { state in
+            state.stoppedCases.removeAll { $0.until <= now }
+            return state.stoppedCases.map {
+                Problem(.triggerLimit, of: $0.number.description, "they ran 20 times in a day")
+            }
+        }
     }
 
     /// Records the result of an attempt to send an email through a mailbox's server, or the relay.

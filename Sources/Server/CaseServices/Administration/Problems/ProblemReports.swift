@@ -29,7 +29,7 @@ struct ProblemReports: Sendable {
     private func measure() async {
         var backupWasCurrentAt = ContinuousClock.now
         repeat {
-            var measured = machine()
+            var measured = machine() + context.nodeProblems.stoppedTriggers(at: context.clock.now())
             let state = context.system.machine.state
             // A target that hangs causes no error, so the coordinator also watches the backup's
             // age.

@@ -147,8 +147,10 @@ extension Entry {
             set(.field, field: "sender", from: sender.email, to: sender.kind.word)
         case .reviewed(let review):
             set(.review, text: review.comment, field: "rating", to: "\(review.rating)")
+        case .triggered(let run) where run.isStopped: set(.field, field: "triggers_stopped")
         case .triggered(let run):
             set(.field, text: run.names.joined(separator: "\n"), field: "triggers")
+            refusedActions = run.refused
         case .alertDismissed: set(.alert, field: "dismissed")
         case .repliesUnseen(_, let mail):
             set(.delivery, field: mail == nil ? "no_email" : "emailed")

@@ -54,7 +54,9 @@ struct CasesService: Sendable {
                 try context.requireReach(of: actor, to: new.queue, isChosen: !request.queue.isEmpty)
                 return relay(new, request.chosenValues(by: actor), files, by: actor, scope, reply)
             }
-            context.runTriggers(on: new, keeping: request.chosenValues(by: actor)) { new, _ in
+            context.runTriggers(on: new, keeping: request.chosenValues(by: actor), by: actor.id) {
+                new,
+                _ in
                 var command = context.command(actor, target: nil, action: .create(new))
                 (command.copies, command.attachments) = (copies, files)
                 guard command.mayShowArticleImages else {

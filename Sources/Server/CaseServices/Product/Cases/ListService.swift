@@ -36,7 +36,8 @@ struct ListService: Sendable {
             guard !request.lists.isEmpty else { throw WireError.invalid("lists", "is required") }
             let lists = try request.lists.map { list throws(WireError) -> ListCases in
                 let query = try cases.context.query(list, actor)
-                guard !query.statuses.contains(.archived), !query.statuses.contains(.deleted) else {
+                let readsArchive = query.statuses.contains(.archived) && query.alertedIn == nil
+                guard !readsArchive, !query.statuses.contains(.deleted) else {
                     throw WireError.invalid(
                         "statuses",
                         "archived and deleted cases can't be counted"
@@ -71,7 +72,9 @@ struct ListService: Sendable {
         cases.context.answering(reply) { actor throws(WireError) in
             try CasesService.requireReader(actor)
             var query = try cases.context.query(request, actor)
-            if request.statuses.isEmpty, !request.isOfWork { query.statuses.append(.archived) }
+            if request.statuses.isEmpty, !request.isOfWork, query.alertedIn == nil {
+                query.statuses.append(.archived)
+            }
             let list = ListCases(query, search: cases.context.search(of: request, for: actor))
             cases.context.withProfiles([list], for: actor, reply) { answer($0[0], actor, reply) }
         }
@@ -237,6 +240,8 @@ extension ServiceContext {
         }
         if query.statuses.isEmpty {
             query.statuses = CaseStatus.allCases.filter { $0 != .archived && $0 != .deleted }
+            // A bad rating's alert must not vanish with the night's archive run.
+            if !request.alerted.isEmpty { query.statuses.append(.archived) }
         }
         do throws(RequestError) {
             try addFilters(request, actor, to: &query)

@@ -35,7 +35,7 @@ extension ServiceContext {
             new.requester.name = await profileDetails(of: customer).name
         }
         if new.requester.name.isEmpty { new.requester.name = known.name }
-        let outcome = await runTriggers(on: &new, keeping: chosen)
+        let outcome = await runTriggers(on: &new, keeping: chosen, acknowledges: true)
         let state = system.machine.state
         guard new.spam == nil, outcome.acknowledgement != .withheld, state.mailContext != nil,
             let uri = ContactURI.mail(new.requester.email),

@@ -92,7 +92,9 @@ extension ReadOutboundMessage: ShardQuery {
             outbound.history = try history(for: outbound.recipient, of: outbound.record, shard)
         }
         // An acknowledgement repeats nothing, because the sender's address may be forged.
-        if outbound.isAnswer, outbound.forwarded == nil, outbound.history.isEmpty {
+        // Nor does a trigger's email that takes its place.
+        let isToStranger = found.role == .system && record.isUnverified && record.answers == 0
+        if outbound.isAnswer, !isToStranger, outbound.forwarded == nil, outbound.history.isEmpty {
             let copy = copy > 0 ? outbound.recipient : nil
             outbound.answered = try answered(by: found, for: copy, of: outbound.record, shard)
         }

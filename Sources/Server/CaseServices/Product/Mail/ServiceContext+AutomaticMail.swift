@@ -35,14 +35,19 @@ extension ServiceContext {
     /// Counts an acknowledgement to the `mailto:` address `uri`, and returns whether it is within the
     /// hourly limits for one mailbox and for the whole company. They end a loop with an autoresponder
     /// that does not declare itself, and a flood in strangers' names. The incoming email's `key`
-    /// makes it count once, however often the email is submitted.
-    func allowsAcknowledgement(to uri: String, key: String) async throws -> Bool {
+    /// makes it count once, however often the email is submitted. Without `forAll`, only the
+    /// mailbox's limit applies.
+    func allowsAcknowledgement(
+        to uri: String,
+        key: String,
+        forAll: Bool = true
+    ) async throws -> Bool {
         let settings = system.machine.state.settings
         let limits = [
             (ContactURI.quotaName(uri), settings.automaticEmails),
             ("all", settings.acknowledgements),
         ]
-        for (name, limit) in limits {
+        for (name, limit) in limits.prefix(forAll ? 2 : 1) {
             let counter = IdempotencyScope(
                 user: UserID(name),
                 method: "automatic",

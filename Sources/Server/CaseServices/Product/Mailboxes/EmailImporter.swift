@@ -12,6 +12,8 @@ import Synchronization
 /// that crashes its node therefore reaches the next coordinator with a count, and is refused after
 /// `attemptsMax`. An email that hangs the parser is refused after `parseSecondsMax`.
 final class EmailImporter: Sendable {
+    /// The detail that marks an email from before its mailbox was connected. Such a reply runs no trigger.
+    static let backlogDetail = "imported"
     /// The problem that a mailbox shows after an email was given up.
     static let gaveUp =
         "an email could not be imported, and is in the folder Rejected: read it with a mail program"
@@ -163,6 +165,7 @@ final class EmailImporter: Sendable {
             if !contact.recipients.contains(own) { contact.recipients.append(own) }
             if let sentAt = contact.sentAt, sentAt + Self.backlogAge < mailbox.connectedAt {
                 contact.allowsAutomaticAnswer = false
+                contact.details.append(ContactDetail(name: Self.backlogDetail, value: "yes"))
             }
             contact.arrivedAt = arrivedAt.map { max(.zero, min($0, context.clock.now())) }
             let response = try await intake.take(

@@ -42,41 +42,88 @@ extension TriggerSet {
 // cover their result, so a retry gets the case as the first attempt made it.
 extension ServiceContext {
     /// Lets the triggers act on `new`. `ownText` is an email's text without its quoted history.
+    /// `creator` is the person who may take the case. `acted` names the triggers that have acted on an
+    /// earlier line of a chat. With `acknowledges`, the caller makes a trigger's email the acknowledgement.
     @discardableResult
     func runTriggers(
         on new: inout NewCase,
         saying ownText: String? = nil,
-        keeping chosen: ExplicitValues = []
+        keeping chosen: ExplicitValues = [],
+        by creator: UserID? = nil,
+        acted: [String] = [],
+        acknowledges: Bool = false
     ) async -> TriggerOutcome {
         let state = system.machine.state
         var found = compiledTriggers.current(in: state)
             .candidates(for: new, saying: ownText, at: clock.now(), state)
         do {
-            found = try await matchingCompany(found, of: new)
+            found = try await matchingCompany(found, of: new.requester)
         } catch {
             // A shard can't be read. A case that is routed less well is better than none.
             found = found.matching(company: "")
         }
-        return new.apply(found, keeping: chosen, state)
+        let outcome = new.apply(found, keeping: chosen, by: creator, state)
+        let triggers = outcome.triggers.filter { !acted.contains($0.name) }
+        guard new.spam == nil, triggers.contains(where: \.actsOnStoredCase) else { return outcome }
+        var actions = TriggerActions(following: triggers, new, state)
+        if acknowledges { actions.email = nil }
+        new.triggerOrder = await order(actions, for: new, state)
+        return outcome
     }
 
-    /// The same for the callback path. It needs no task unless a profile must be read.
+    /// Returns the actions that the shard performs once it has the case. Nil if there are none.
+    private func order(
+        _ actions: TriggerActions,
+        for new: NewCase,
+        _ state: SystemState
+    ) async -> TriggerOrder? {
+        var order = TriggerOrder(actions, in: new.queue.id, state)
+        if let reply = actions.email {
+            let address = new.requester.email
+            do {
+                let obstacle = try await countTriggerEmail(to: address, key: "", isOfNewCase: true)
+                if let obstacle {
+                    order.holdEmail(obstacle)
+                } else {
+                    let greeting = Greeting(new.isUnverified ? "" : new.requester.name)
+                    order.email =
+                        await acknowledgementText(
+                            reply.text,
+                            for: new,
+                            greeting: greeting,
+                            language: nil
+                        )
+                }
+            } catch {
+                // The limits can't be checked, and the case must not wait for that.
+                order.holdEmail(.emailLimit)
+            }
+        }
+        let idle = TriggerOrder(run: TriggerRun(names: actions.names, addressedTo: new.queue.id))
+        guard order != idle, let run = new.triggerRun else { return nil }
+        (order.run.addressedTo, order.run.noAssistant) = (run.addressedTo, run.noAssistant)
+        return order
+    }
+
+    /// The same for the callback path. It needs no task unless a profile must be read, or a trigger
+    /// has further actions.
     func runTriggers(
         on new: NewCase,
         keeping chosen: ExplicitValues,
+        by creator: UserID,
         _ done: @escaping @Sendable (NewCase, TriggerOutcome) -> Void
     ) {
         let state = system.machine.state
         let found = compiledTriggers.current(in: state)
             .candidates(for: new, saying: nil, at: clock.now(), state)
-        guard found.needCompany else {
+        guard found.needCompany || found.contains(where: \.actsOnStoredCase) else {
             var changed = new
-            let outcome = changed.apply(found, keeping: chosen, state)
+            let outcome = changed.apply(found, keeping: chosen, by: creator, state)
             return done(changed, outcome)
         }
         Task {
             var changed = new
-            let outcome = await runTriggers(on: &changed, keeping: chosen)
+            let outcome = await runTriggers(on: &changed, keeping: chosen, by: creator)
             done(changed, outcome)
         }
     }
@@ -90,14 +137,15 @@ extension ServiceContext {
         let state = system.machine.state
         guard record.visitor?.awaitsTitle == true, !compiledTriggers.current(in: state).isEmpty,
             case .reply(let line) = command.action, let shard = shard(of: record.id),
-            var new = try await query(ReadCreation(id: record.id), of: shard)?.new,
-            let addressed = state.queueRef(new.queue.id)
+            let creation = try await query(ReadCreation(id: record.id), of: shard),
+            let addressed = state.queueRef(creation.new.queue.id)
         else { return command }
+        var new = creation.new
         // A chat gets these values from triggers alone.
         (new.queue, new.priority, new.tags, new.fields) = (addressed, .normal, [], [])
         (new.title, new.firstMessage.text, new.spam) = (command.titleFromLine, line.text, nil)
         let chosen: ExplicitValues = new.isFollowUp ? .queue : []
-        await runTriggers(on: &new, keeping: chosen)
+        await runTriggers(on: &new, keeping: chosen, acted: creation.triggerNames)
         // Triggers without words have acted already.
         guard var run = new.triggerRun,
             state.triggers.contains(where: { !$0.words.isEmpty && run.names.contains($0.name) })
@@ -109,16 +157,24 @@ extension ServiceContext {
             queue: new.queue,
             priority: new.priority,
             tags: new.tags,
-            fields: new.fields
+            fields: new.fields,
+            order: new.triggerOrder
         )
         return changed
     }
 
     /// Drops the triggers that are for other companies than that in the customer's profile.
-    func matchingCompany(_ triggers: [Trigger], of new: NewCase) async throws -> [Trigger] {
+    func matchingCompany(_ triggers: [Trigger], of customer: Requester) async throws -> [Trigger] {
         guard triggers.needCompany else { return triggers }
-        let profile = try await profiles(of: [new.requester.identity]).first
+        let profile = try await profiles(of: [customer.identity]).first
         return triggers.matching(company: profile?.details.company ?? "")
+    }
+}
+
+extension Trigger {
+    /// True if the trigger has an action that a new case can't simply begin with.
+    fileprivate var actsOnStoredCase: Bool {
+        alertSupervisors || ![assignee, note, webhook, savedReply].allSatisfy(\.isEmpty)
     }
 }
 

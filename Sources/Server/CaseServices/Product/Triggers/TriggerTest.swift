@@ -70,7 +70,7 @@ struct TriggerTest: Sendable {
             let text = try await intake.parse(mail.raw, as: .email).contact.text
             found = set.candidates(for: new, saying: text, at: record.createdAt, state)
         }
-        return try await !context.matchingCompany(found, of: new).isEmpty
+        return try await !context.matchingCompany(found, of: new.requester).isEmpty
     }
 }
 
@@ -85,8 +85,8 @@ extension TriggerMatch {
 }
 
 extension ReadCreation: ShardQuery {
-    /// The creation, a message to the customer, and the triggers that acted.
-    private static let entriesMax = 3
+    /// The entries of a creation, and that of the triggers that acted, which may follow them.
+    private static let entriesMax = 8
     /// The entries in which a chat's first real line is looked for.
     private static let chatEntriesMax = 50
 
@@ -99,14 +99,19 @@ extension ReadCreation: ShardQuery {
         let isSplit = first.role == .intake && first.via == nil && new.channelInfo.isEmpty
         let isUnmerged = first.role.isStaff && new.firstMessage.interaction?.attachments == []
         if isSplit && new.links.map(\.kind) == [.relatedTo] || isUnmerged { return nil }
-        for case .triggered(let run) in entries.map(\.event) { new.queue.id = run.addressedTo }
+        for case .triggered(let run) in entries.map(\.event) where !run.isMarked {
+            new.queue.id = run.addressedTo
+            break
+        }
         new.firstMessage.interaction?.html = ""
         if withRaw, !first.isRedacted {
             let raw = try shard.raw(of: id, entry: 1, includeStaff: true)
             new.firstMessage.interaction?.raw = raw ?? []
         }
+        var names: [String] = []
         if new.visitor?.awaitsTitle == true {
             let later = try shard.entries(of: id, limit: Self.chatEntriesMax, includeStaff: true)
+            for case .triggered(let run) in later.map(\.event) { names += run.names }
             for entry in later {
                 if case .fieldChanged(FieldName.title, _, _) = entry.event { break }
                 guard case .commentAdded(let line, false) = entry.event, entry.role == .requester
@@ -114,6 +119,6 @@ extension ReadCreation: ShardQuery {
                 new.firstMessage.text += "\n" + line.text
             }
         }
-        return Creation(new: new)
+        return Creation(new: new, triggerNames: names)
     }
 }

@@ -85,6 +85,9 @@ extension ReadWebhookEvent: ShardQuery {
             change.previous = try PreviousValues(before: item, events, of: record, in: shard)
         }
         for case .mergedInto(let target) in events { change.mergedInto = target.description }
+        for case .triggered(let run) in events {
+            change.triggers += run.notices.filter { $0.webhook == webhook }.map(\.trigger)
+        }
         change = change.typed(Self.types(of: item, events, change))
         guard change.firstType(among: self.events) != nil else { return nil }
         change.case = try GetCase(caller: caller, id: item.caseID, request: .init()).answer(
@@ -181,6 +184,7 @@ extension ReadWebhookEvent: ShardQuery {
             }
         }
         for case .sla(_, let isLate) in events where isLate { found.insert(.slaBreached) }
+        if !change.triggers.isEmpty { found.insert(.triggered) }
         if !change.mergedInto.isEmpty { found.insert(.merged) }
         if let before = item.before, before.status != item.after.status {
             found.insert(.statusChanged)
@@ -203,7 +207,9 @@ extension WebhookChange {
 
     /// The type for a webhook with these `events`, or nil if it wants none that fits.
     func firstType(among wanted: [String]) -> String? {
-        types.first { wanted.isEmpty || wanted.contains($0) }
+        types.first {
+            wanted.isEmpty || wanted.contains($0) || $0 == WebhookEventType.triggered.rawValue
+        }
     }
 }
 

@@ -14,7 +14,8 @@ extension WebhookEvent {
         guard let data else { return }
         let t = Language.named(state.settings.language) ?? .english
         let kind = WebhookEventType(rawValue: type)
-        let headline = kind?.title(t) ?? type
+        let triggers = data.triggers.map { Self.inert($0) }.joined(separator: ", ")
+        let headline = triggers.isEmpty ? kind?.title(t) ?? type : triggers
         guard let record = data.case else {
             let customer = data.customer.map { $0.name.isEmpty ? $0.id : $0.name }
             text = "\(headline): \(customer.map { Self.inert($0) } ?? data.number.description)"

@@ -74,7 +74,7 @@ struct WebhookSender: Sendable {
 
     private func query(after position: UInt64) -> ReadWebhookEvent {
         var query = ReadWebhookEvent(caller: reader, after: position, events: webhook.events)
-        query.isForPeople = webhook.format != .json
+        (query.isForPeople, query.webhook) = (webhook.format != .json, webhook.serial)
         return query
     }
 

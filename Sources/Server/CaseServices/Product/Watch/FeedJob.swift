@@ -6,37 +6,44 @@ import Primitives
 import ShardRuntime
 import Synchronization
 
-/// Sends the webhooks' events while this node is the coordinator.
+/// Follows the shards' feeds while this node is the coordinator: it sends the webhooks' events, and
+/// runs the triggers on changes.
 ///
-/// A position is saved only after its event has arrived, so a new coordinator repeats about a second
-/// of events and loses none.
-actor WebhookJob: ShardListener {
+/// A position is saved only after its change has been handled, so a new coordinator repeats about a
+/// second of changes and loses none.
+actor FeedJob: ShardListener {
     private static let tick = Duration.milliseconds(500)
     private static let saveInterval = Duration.seconds(1)
     /// All shards are read this often, because a replica that lags or moves reports no changes.
     private static let rereadInterval = Duration.seconds(10)
 
-    /// One webhook in one term as coordinator. Steps of an earlier term end in their own run.
-    private final class Run {
+    /// One follower of the feeds in one term as coordinator. Steps of an earlier term end in their own.
+    private final class Follower {
         var schedule: WebhookSchedule
+
+        init(_ saved: WebhookProgress) { schedule = WebhookSchedule(saved) }
+    }
+
+    /// One webhook in one term as coordinator.
+    private final class Run {
+        let follower: Follower
         var client: WebhookClient
         var webhook: WebhookRecord
         let claims = WebhookSender.Claims()
 
         init(_ webhook: WebhookRecord, _ client: WebhookClient) {
-            (schedule, self.client, self.webhook) = (
-                WebhookSchedule(webhook.progress), client, webhook
-            )
+            (follower, self.client, self.webhook) = (Follower(webhook.progress), client, webhook)
         }
     }
 
     private let accounts: MailAccounts
     private let log: RateLimitedLogger
     private let elsewhere: RemoteFeeds
-    private let isSending = Atomic(false)
+    private let isFollowing = Atomic(false)
     private let changedShards = Mutex<Set<Int>>([])
     private let alarms = AsyncStream<Void>.makeStream(bufferingPolicy: .bufferingNewest(1))
     private var runs: [TextKey: Run] = [:]
+    private var triggers: Follower?
     private var steps: [UInt64: Task<Void, Never>] = [:]
     private var stepCount: UInt64 = 0
     private var rereadAt = ContinuousClock.now
@@ -48,7 +55,7 @@ actor WebhookJob: ShardListener {
         elsewhere = RemoteFeeds(context: accounts.context)
     }
 
-    nonisolated var isWatching: Bool { isSending.load(ordering: .relaxed) }
+    nonisolated var isWatching: Bool { isFollowing.load(ordering: .relaxed) }
 
     nonisolated func shardChanged(_ shard: ShardID) {
         guard isWatching else { return }
@@ -64,7 +71,7 @@ actor WebhookJob: ShardListener {
             group.addTask { while await pause(Self.saveInterval) { await self.save() } }
             for await _ in alarms.stream { beginSteps() }
         }
-        isSending.store(false, ordering: .relaxed)
+        isFollowing.store(false, ordering: .relaxed)
         for step in steps.values { step.cancel() }
         for step in steps.values { await step.value }
     }
@@ -78,17 +85,28 @@ actor WebhookJob: ShardListener {
                 (TextKey($0.name), runs[TextKey($0.name)] ?? Run($0, WebhookClient(accounts)))
             }
         )
-        isSending.store(!runs.isEmpty, ordering: .relaxed)
-        guard !runs.isEmpty else { return }
+        let runsTriggers =
+            context.system.isLeader && context.compiledTriggers.current(in: state).followsChanges
+            && !state.isOnHold && !context.isReadOnly
+            && state.triggerProgress.incarnation == state.cluster?.incarnation
+        triggers = runsTriggers ? triggers ?? Follower(state.triggerProgress) : nil
+        isFollowing.store(!runs.isEmpty || runsTriggers, ordering: .relaxed)
+        guard isWatching else { return }
         elsewhere.poll(while: { self.isWatching }, changed: { self.shardChanged($0) })
         let changed = changedShards.withLock { exchange(&$0, with: []) }
         let rereads = rereadAt <= .now
         if rereads { rereadAt = .now + Self.rereadInterval }
+        for follower in runs.values.map(\.follower) + [triggers].compactMap({ $0 }) {
+            follower.schedule.changed(changed)
+            if rereads { follower.schedule.reread() }
+        }
+        if let triggers {
+            let runner = TriggerRunner(context: context)
+            begin(triggers, from: state.triggerProgress) { try await runner.perform($0) }
+        }
         for webhook in webhooks {
             guard let run = runs[TextKey(webhook.name)] else { continue }
             update(run, to: webhook, state)
-            run.schedule.changed(changed)
-            if rereads { run.schedule.reread() }
             guard !webhook.isPaused, let reader = state.reader(of: webhook) else { continue }
             let sender = WebhookSender(
                 webhook: webhook,
@@ -96,14 +114,21 @@ actor WebhookJob: ShardListener {
                 client: run.client,
                 claims: run.claims
             )
-            for step in run.schedule.begin(saved: webhook.progress, now: .now) {
-                stepCount += 1
-                steps[stepCount] = Task { [number = stepCount] in
-                    let outcome = await perform(step, with: sender)
-                    run.schedule.end(step, outcome, now: .now)
-                    steps[number] = nil
-                    alarms.continuation.yield()
-                }
+            begin(run.follower, from: webhook.progress) { try await sender.perform($0) }
+        }
+    }
+
+    private typealias Work =
+        @Sendable (WebhookSchedule.Step) async throws -> WebhookSchedule.Outcome
+
+    private func begin(_ follower: Follower, from saved: WebhookProgress, _ work: @escaping Work) {
+        for step in follower.schedule.begin(saved: saved, now: .now) {
+            stepCount += 1
+            steps[stepCount] = Task { [number = stepCount] in
+                let outcome = await perform(step, with: work)
+                follower.schedule.end(step, outcome, now: .now)
+                steps[number] = nil
+                alarms.continuation.yield()
             }
         }
     }
@@ -112,26 +137,26 @@ actor WebhookJob: ShardListener {
     private func update(_ run: Run, to webhook: WebhookRecord, _ state: SystemState) {
         if run.client.allowsPrivate != state.settings.allowsPrivateWebhooks {
             run.client = WebhookClient(accounts)
-            run.schedule.retryAtOnce()
+            run.follower.schedule.retryAtOnce()
         }
         let test = webhook.progress.latest.first { $0.source == nil && $0.error.isEmpty }
         let isTested = test.map { !run.webhook.progress.latest.contains($0) } ?? false
         let hasRoom = webhook.progress.setAside.count < run.webhook.progress.setAside.count
         run.webhook.progress = webhook.progress
-        if isTested || hasRoom || run.webhook != webhook { run.schedule.retryAtOnce() }
+        if isTested || hasRoom || run.webhook != webhook { run.follower.schedule.retryAtOnce() }
         run.webhook = webhook
     }
 
     private nonisolated func perform(
         _ step: WebhookSchedule.Step,
-        with sender: WebhookSender
+        with work: Work
     ) async -> WebhookSchedule.Outcome {
         do {
-            return try await sender.perform(step)
+            return try await work(step)
         } catch is WebhookSender.Busy {
             return .unreadable
         } catch {
-            log.notice("failed to read a webhook's next event", metadata: ["reason": "\(error)"])
+            log.notice("failed to handle a feed's next change", metadata: ["reason": "\(error)"])
             return .unreadable
         }
     }
@@ -143,11 +168,18 @@ actor WebhookJob: ShardListener {
                 // After a restore, a position may lie beyond the end of its feed.
                 let progress =
                     webhook.progress.incarnation == state.cluster?.incarnation
-                    ? runs[TextKey(webhook.name)]?.schedule.report(saved: webhook.progress)
+                    ? runs[TextKey(webhook.name)]?.follower.schedule.report(saved: webhook.progress)
                     : try await context.endsOfFeeds()
                 if let progress {
                     try await context.proposeSystem(.advanceWebhook(webhook.name, progress))
                 }
+            }
+            if context.system.isLeader, !context.isReadOnly, state.cluster != nil {
+                let saved = state.triggerProgress
+                let progress =
+                    saved.incarnation == state.cluster?.incarnation
+                    ? triggers?.schedule.report(saved: saved) : try await context.endsOfFeeds()
+                if let progress { try await context.proposeSystem(.advanceTriggers(progress)) }
             }
             // Every node gets the keys now, because the node that made them may be the next to fail.
             let sealed = state.webhooks.flatMap { [$0.secret, $0.headerValue] }
@@ -155,7 +187,7 @@ actor WebhookJob: ShardListener {
                 try await accounts.fetchKeys()
             }
         } catch {
-            log.notice("failed to save a webhook's progress", metadata: ["reason": "\(error)"])
+            log.notice("failed to save the feeds' positions", metadata: ["reason": "\(error)"])
         }
     }
 }
