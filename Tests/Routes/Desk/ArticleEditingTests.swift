@@ -180,11 +180,11 @@ import Testing
                 "---\ntitle: 'It''s dark: why'\ntags:\n  - light\npublic: yes\nai_approved: true\nquestions:\n- Dark?\n---\nFuse.\n",
                 to: "help/lamp.md"
             )
-            try folder.write(String(repeating: "x", count: 17_000), to: "help/long.md")
+            try folder.write(String(repeating: "x", count: 66_000), to: "help/long.md")
             let partly = try await node.runCtl("article import help")
             check(partly.status != 0)
             check(try partly.lines[0]["added"], is: 2)
-            _ = try partly.errors.match(#"long\.md: long: .*more than 16384 bytes"#)
+            _ = try partly.errors.match(#"long\.md: long: .*more than 65536 bytes"#)
             check(
                 try await shown("billing-aterkop").pick("title", "text", "public"),
                 is: ["Återköp", "# Så gör du", false]
