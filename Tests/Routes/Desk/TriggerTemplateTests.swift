@@ -20,7 +20,9 @@ import Testing
             ("Which model", "question"), ("We have received", "acknowledgement"),
         ]
         return try outbox.emails().filter { $0.subject.contains(subject) }.map { email in
-            let own = email.text.split(separator: "\n").filter { !$0.hasPrefix(">") }.joined(separator: " ")
+            let own = email.text.split(separator: "\n").filter { !$0.hasPrefix(">") }.joined(
+                separator: " "
+            )
             return kinds.first { own.contains($0.0) }?.1 ?? email.text
         }
     }
@@ -53,7 +55,10 @@ import Testing
             let silent = try await pending("Silent", office)
             let answering = try await pending("Answering", office)
             let supplier = try await office.open("Supplier")
-            try await node.ctl("case wait-on-third-party \(supplier) --party Carrier", as: office.eva)
+            try await node.ctl(
+                "case wait-on-third-party \(supplier) --party Carrier",
+                as: office.eva
+            )
             let stolen = try await office.mail("Stolen")
             try await wait(for: ["question"], about: "Silent", outbox)
             try await wait(for: ["question"], about: "Answering", outbox)
@@ -108,12 +113,17 @@ import Testing
             let ann = try await node.add("ann", .requester)
             var ids: [String] = []
             for rating: UInt8 in [5, 1] {
-                let id = try await node.ctl("case create 'A lamp' --requester ann", as: office.sam)[0]["id"].text
+                let id = try await node.ctl("case create 'A lamp' --requester ann", as: office.sam)[
+                    0
+                ]["id"].text
                 try await node.ctl("case update \(id) --priority high", as: office.sam)
                 try await node.ctl("case update \(id) --priority low", as: office.sam)
                 try await ann.cases.execute(.reply("Cancel it."), on: CaseID(checking: id))
                 try await node.ctl("case resolve \(id) Done.", as: office.eva)
-                try await ann.cases.execute(.rate(rating: rating, text: "Slow."), on: CaseID(checking: id))
+                try await ann.cases.execute(
+                    .rate(rating: rating, text: "Slow."),
+                    on: CaseID(checking: id)
+                )
                 ids.append(id)
             }
             try await until("supervisors are alerted") { () -> Bool in
@@ -134,7 +144,9 @@ import Testing
             ]
             node.advance(by: .hours(2))
             for (options, cases) in expected {
-                let found = try await node.ctl("trigger test \(options)", as: office.sam)[0]["matches"]
+                let found = try await node.ctl("trigger test \(options)", as: office.sam)[0][
+                    "matches"
+                ]
                 check(Set(found.texts("id")) == Set(cases), "\(options) found \(found)")
             }
         }
@@ -178,7 +190,10 @@ import Testing
             for _ in 1...4 { try await admin.press(admin.find(".templates button")) }
             try await admin.press(admin.find(".templates button"), ["url": "chat"])
             admin.see(1, of: "#field-url-error")
-            try await admin.press(admin.find(".templates button"), ["url": "https://192.0.2.1/room"])
+            try await admin.press(
+                admin.find(".templates button"),
+                ["url": "https://192.0.2.1/room"]
+            )
             admin.see(0, of: ".templates")
             admin.see(8, of: ".triggers > li")
             admin.see("mejla Påminnelse efter 5 dagar till kunden", in: ".triggers")

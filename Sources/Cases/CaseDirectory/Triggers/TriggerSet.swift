@@ -112,9 +112,7 @@ package struct TriggerSet: Sendable {
 
     /// Returns the triggers whose wait a case has served, in order. Pass the result through
     /// `matching(company:)`.
-    /// - Parameters:
-    ///   - since: the time at which the case got its status.
-    ///   - ran: the IDs of the triggers that have run since then.
+    /// The case got its status at `since`, and `ran` has the IDs of the triggers that have run since.
     package func due(
         _ record: CaseRecord,
         since: Timestamp,

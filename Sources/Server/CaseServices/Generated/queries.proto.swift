@@ -37,6 +37,7 @@ enum ShardQuestion {
         82: ReadSuspendedSize.self,
         95: PassHint.self,
         110: ReadCreation.self,
+        160: ReadLatestVersions.self,
         111: ReadImageChunk.self,
         112: ReadImagesSize.self,
         140: ReadFilePart.self,
@@ -89,6 +90,7 @@ extension CountHeld { static let fieldNumber: UInt64 = 22 }
 extension ReadSuspendedSize { static let fieldNumber: UInt64 = 82 }
 extension PassHint { static let fieldNumber: UInt64 = 95 }
 extension ReadCreation { static let fieldNumber: UInt64 = 110 }
+extension ReadLatestVersions { static let fieldNumber: UInt64 = 160 }
 extension ReadImageChunk { static let fieldNumber: UInt64 = 111 }
 extension ReadImagesSize { static let fieldNumber: UInt64 = 112 }
 extension ReadFilePart { static let fieldNumber: UInt64 = 140 }
@@ -439,6 +441,32 @@ package struct ReadCustomer: Hashable, Sendable, ProtoMessage {
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.identities = try reader.repeated(1)
         self.cases = try reader.optional(2)
+    }
+}
+
+/// Reads a case's latest changes, in ascending order, to test a trigger.
+package struct ReadLatestVersions: Hashable, Sendable, ProtoMessage {
+    /// Always set.
+    package var id: CaseID?
+    /// The number of the last entry to read, so that the changes end where the caller's record does.
+    package var lastEntry: UInt64
+
+    package init(
+        id: CaseID? = nil,
+        lastEntry: UInt64 = 0
+    ) {
+        self.id = id
+        self.lastEntry = lastEntry
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.lastEntry)
+        writer.optional(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.id = try reader.optional(1)
+        self.lastEntry = try reader.plain(2)
     }
 }
 

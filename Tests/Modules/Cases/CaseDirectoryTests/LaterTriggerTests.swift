@@ -36,8 +36,11 @@ import Testing
     /// Eva's urgent case with a tag and a field.
     private func record(_ status: CaseStatus = .open) -> CaseRecord {
         var record = CaseRecord(
-            id: CaseID(rawValue: 1 << 40),
-            requester: Requester(identity: UserID("mailto:ann@shop.example"), email: "ann@shop.example"),
+            id: CaseID(tick: 5_000_000, shard: ShardID(0), sequence: 1),
+            requester: Requester(
+                identity: UserID("mailto:ann@shop.example"),
+                email: "ann@shop.example"
+            ),
             queue: QueueID("default"),
             team: TeamID("default"),
             at: cluster.now
@@ -53,9 +56,19 @@ import Testing
         saying text: String = ""
     ) -> [String] {
         let values = TriggerValues(record())
-        let change = TriggerEvent(kinds: kinds, events: events, text: text, values: values, at: cluster.now)
-        return TriggerSet(cluster.state.triggers).candidates(for: change, of: record(), cluster.state)
-            .matching(company: "Acme").map(\.name)
+        let change = TriggerEvent(
+            kinds: kinds,
+            events: events,
+            text: text,
+            values: values,
+            at: cluster.now
+        )
+        return TriggerSet(cluster.state.triggers).candidates(
+            for: change,
+            of: record(),
+            cluster.state
+        )
+        .matching(company: "Acme").map(\.name)
     }
 
     private func due(since: Timestamp, ran: [UInt64] = []) -> [Trigger] {
@@ -66,8 +79,10 @@ import Testing
     @Test mutating func aTriggerThatCanNeverActIsRefusedForItsField() {
         let cases: [(String, TriggerWhen, Change)] = [
             ("changes", .updated, { _ in }), ("changes", .rated, { $0.changes = [.status] }),
-            ("hours", .timeInStatus, { $0.hours = 0 }), ("hours", .timeInStatus, { $0.hours = 8_761 }),
-            ("hours", .overdue, { $0.hours = 1 }), ("include_due", .rated, { $0.includeDue = true }),
+            ("hours", .timeInStatus, { $0.hours = 0 }),
+            ("hours", .timeInStatus, { $0.hours = 8_761 }),
+            ("hours", .overdue, { $0.hours = 1 }),
+            ("include_due", .rated, { $0.includeDue = true }),
             ("words", .timeInStatus, { $0.words = ["lamp"] }),
             ("header", .customerReplied, { $0.header = "X-Spam" }),
             ("ratings", .created, { $0.ratings = [1] }), ("ratings", .rated, { $0.ratings = [6] }),
@@ -91,7 +106,10 @@ import Testing
         ]
         for (field, when, change) in cases {
             let refusal = cluster.apply(.put(trigger("a", when, change))).refusal
-            #expect(refusal?.description.hasPrefix("trigger.\(field): ") == true, "\(field), \(when)")
+            #expect(
+                refusal?.description.hasPrefix("trigger.\(field): ") == true,
+                "\(field), \(when)"
+            )
         }
     }
 
@@ -107,7 +125,9 @@ import Testing
         for removal in removals {
             #expect(cluster.apply(removal).refusal?.description.contains("trigger a") == true)
         }
-        cluster.must(.put(WebhookRecord(name: "chat", url: "https://chat.example"), renaming: "room"))
+        cluster.must(
+            .put(WebhookRecord(name: "chat", url: "https://chat.example"), renaming: "room")
+        )
         cluster.must(.removeUser(UserID("eva")))
         var saved = try #require(cluster.state.item(Trigger.self, named: "a"))
         #expect(saved.webhook == "chat")
@@ -124,8 +144,14 @@ import Testing
             ({ $0.notAssignees = ["none"] }, { $0.assignees = ["none"] }),
             ({ $0.priorities = [.urgent] }, { $0.notPriorities = [.urgent] }),
             ({ ($0.tags, $0.notTags) = (["vip", "x"], ["y"]) }, { $0.notTags = ["vip", "x"] }),
-            ({ $0.fieldValues = [NamedValue("plan", "pro")] }, { $0.notFieldValues = [NamedValue("plan", "Pro")] }),
-            ({ $0.notFieldValues = [NamedValue("plan", "")] }, { $0.fieldValues = [NamedValue("plan", "")] }),
+            (
+                { $0.fieldValues = [NamedValue("plan", "pro")] },
+                { $0.notFieldValues = [NamedValue("plan", "Pro")] }
+            ),
+            (
+                { $0.notFieldValues = [NamedValue("plan", "")] },
+                { $0.fieldValues = [NamedValue("plan", "")] }
+            ),
             ({ $0.notCompanies = ["Other"] }, { $0.notCompanies = ["ACME"] }),
             ({ $0.notRatings = [1] }, { $0.ratings = [1] }),
             ({ $0.words = ["cancel"] }, { $0.words = ["refund"] }),
@@ -142,7 +168,9 @@ import Testing
     }
 
     @Test mutating func anUpdateRunsOnlyTheTriggersThatNameWhatChanged() {
-        let urgent = trigger("urgent", .updated) { ($0.changes, $0.priorities) = ([.priority], [.urgent]) }
+        let urgent = trigger("urgent", .updated) {
+            ($0.changes, $0.priorities) = ([.priority], [.urgent])
+        }
         let vip = trigger("vip", .updated) { ($0.changes, $0.tags) = ([.tags], ["vip"]) }
         let other = trigger("any", .updated) { $0.changes = [.tags, .fields] }
         cluster.must(.put(urgent), .put(vip), .put(other))

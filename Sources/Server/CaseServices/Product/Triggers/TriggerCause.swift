@@ -12,8 +12,8 @@ struct TriggerCause {
     private let later: ArraySlice<CaseVersion>
 
     /// Returns nil unless triggers may run on the first of `versions`. The others are the case's
-    /// later ones, up to `record`.
-    init?(_ versions: ArraySlice<CaseVersion>, of record: CaseRecord) {
+    /// later ones, up to `record`. `isLate` is false in a test, which rewinds later runs too.
+    init?(_ versions: ArraySlice<CaseVersion>, of record: CaseRecord, isLate: Bool = true) {
         guard let own = versions.first, let kinds = own.triggerKinds else { return nil }
         (version, later) = (own.number, versions.dropFirst())
         // Conditions see the case as this change left it. Runs that have come since answer earlier
@@ -22,7 +22,7 @@ struct TriggerCause {
         var answered = Set<String>()
         let changed = Set(own.ownEvents.compactMap(\.changedValue))
         for version in later.reversed() {
-            if version.isTriggerRun {
+            if isLate, version.isTriggerRun {
                 answered.formUnion(
                     Set(version.events.compactMap(\.changedValue)).subtracting(changed)
                 )

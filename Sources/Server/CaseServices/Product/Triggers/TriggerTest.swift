@@ -5,11 +5,13 @@ import CaseStore
 import Mail
 import Primitives
 
-/// Tries one trigger on the latest cases as they were created, with the matcher of the real run.
+/// Tries one trigger on the latest cases as they were at its moment, with the matcher of the real run.
 ///
 /// Profiles and business hours are today's, because they have no history.
 struct TriggerTest: Sendable {
     static let casesMax = 1_000
+    /// A count of due cases stops here.
+    private static let dueMax = 10_000
     /// The number of cases that are read at once. Each may bring a raw email of 4 MiB.
     private static let concurrentMax = 4
 
@@ -38,6 +40,26 @@ struct TriggerTest: Sendable {
         return response
     }
 
+    /// Counts the cases that a trigger on time would act on now.
+    func countDue() async throws -> UInt32 {
+        guard let wait = set.waits.first else { return 0 }
+        // Business hours never pass faster than the calendar's.
+        let latest = context.clock.now() - wait.span
+        let stays = wait.statuses.map {
+            ReadDueCases.Stays(status: $0, from: .zero, through: latest)
+        }
+        var count = 0
+        for shard in context.shards {
+            var query: ReadDueCases? = ReadDueCases(ranges: stays)
+            while let next = query, count < Self.dueMax {
+                let page = try await context.query(next, of: shard)
+                count += try await matches(among: page.records.filter(\.runsTriggers)).count
+                query = page.rest
+            }
+        }
+        return UInt32(min(count, Self.dueMax))
+    }
+
     private func matches(among records: [CaseRecord]) async throws -> [TriggerMatch] {
         try await withThrowingTaskGroup(of: CaseID?.self) { group in
             var found: Set<CaseID?> = []
@@ -52,13 +74,43 @@ struct TriggerTest: Sendable {
     }
 
     private func isMatch(_ record: CaseRecord) async throws -> Bool {
+        let found: [Trigger]
+        switch trigger.runsOn {
+        case .created: found = try await matchOnCreation(record)
+        case .timeInStatus: found = matchOnTime(record)
+        default: found = try await matchOnChanges(record)
+        }
+        return try await !context.matchingCompany(found, of: record.requester).isEmpty
+    }
+
+    private func matchOnTime(_ record: CaseRecord) -> [Trigger] {
+        let (state, ran) = (context.system.machine.state, record.triggerMarks?.waits ?? [])
+        return set.due(record, since: record.statusSince, ran: ran, at: context.clock.now(), state)
+    }
+
+    private func matchOnChanges(_ record: CaseRecord) async throws -> [Trigger] {
+        guard record.version > 1, let shard = context.shard(of: record.id) else { return [] }
+        let query = ReadLatestVersions(id: record.id, lastEntry: record.entryCount)
+        let versions = try await context.query(query, of: shard)
+        let state = context.system.machine.state
+        for index in versions.indices {
+            guard let cause = TriggerCause(versions[index...], of: record, isLate: false) else {
+                continue
+            }
+            let found = set.candidates(for: cause.event, of: record, state)
+            if !found.isEmpty { return found }
+        }
+        return []
+    }
+
+    private func matchOnCreation(_ record: CaseRecord) async throws -> [Trigger] {
         let query = ReadCreation(
             id: record.id,
             withRaw: !trigger.words.isEmpty || !trigger.header.isEmpty
         )
         guard let shard = context.shard(of: record.id),
             var new = try await context.query(query, of: shard)?.new
-        else { return false }
+        else { return [] }
         // A new desk has nothing but samples to try a trigger on.
         new.isSample = false
         let state = context.system.machine.state
@@ -70,7 +122,40 @@ struct TriggerTest: Sendable {
             let text = try await intake.parse(mail.raw, as: .email).contact.text
             found = set.candidates(for: new, saying: text, at: record.createdAt, state)
         }
-        return try await !context.matchingCompany(found, of: new.requester).isEmpty
+        // The stored values are those that the triggers of that day left, except the queue.
+        let values = TriggerValues(new, by: record.firstWorker)
+        return found.filter { $0.accepts(values) }
+    }
+}
+
+extension ReadLatestVersions: ShardQuery {
+    private static let entriesMax: UInt64 = 200
+
+    func read(_ shard: ShardReader) throws -> [CaseVersion] {
+        guard let id else { return [] }
+        let skipped = lastEntry - min(lastEntry, Self.entriesMax)
+        var entries: [HistoryEntry] = []
+        var after = skipped
+        while after < lastEntry {
+            let page = try shard.entries(
+                of: id,
+                after: after,
+                limit: Int(lastEntry - after),
+                includeStaff: true
+            )
+            entries += page
+            after = page.last?.number ?? lastEntry
+        }
+        // The first version is the creation, or may be cut.
+        return CaseVersion.all(in: entries).dropFirst().map { version in
+            var short = version
+            for (index, event) in version.events.enumerated() {
+                guard case .commentAdded(var message, let byThirdParty) = event else { continue }
+                message.interaction?.html = ""
+                short.events[index] = .commentAdded(message, byThirdParty: byThirdParty)
+            }
+            return short
+        }
     }
 }
 
