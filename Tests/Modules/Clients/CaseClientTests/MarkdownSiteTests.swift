@@ -181,6 +181,17 @@ import Testing
         #expect(site.articles[try index("z-a-a", site)].change.text == "[Z](README.md)")
     }
 
+    @Test func mkDocsOrdersEachFolderAndIncludesHTML() throws {
+        try write([
+            "s/mkdocs.yml": "site_name: A", "s/overrides/mail.html": "<b>Write</b>",
+            "s/docs/.pages": "nav: [z, a.md]", "s/docs/z/b.md": "B",
+            "s/docs/a.md": "{% include \"mail.html\" %}",
+        ])
+        let site = try site("s")
+        #expect(outline(site) == ["z-b|b|Z", "a|a|"])
+        #expect(site.articles[try index("a", site)].change.text == "**Write**")
+    }
+
     @Test func nothingOutsideTheSiteIsRead() async throws {
         try write([
             "secret.png": "Secret", "private/secret.md": "Secret", "SUMMARY.md": "",

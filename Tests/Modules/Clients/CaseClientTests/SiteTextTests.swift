@@ -39,6 +39,8 @@ import Testing
             "**A**\n\nB"
         ),
         ("<Card title=\"Go\" href=\"/go\">\n  Now\n</Card>", "[**Go**](/go)\n\nNow"),
+        ("<Box moreText=\"A\" moreLink=\"b\" />", "[A](b)"),
+        ("| A |\n|---|\n| <h2>B</h2> |", "| A |\n|---|\n| **B** |"),
         ("Name <Required />", "Name (Required)"),
         ("<details>\n<summary>Why</summary>\nSo\n</details>", "**Why**\n\nSo"),
         // Images and links.

@@ -281,11 +281,21 @@ struct MarkdownSite: ArticleSource {
                 groups[page.path.dropLast()] = found.groups
             }
         }
+        var places: [[String]: Double] = [:]
         for path in counts.keys {
             let start = ([folder.pages] + path).joined(separator: "/")
-            for name in ["_category_.json", "_category_.yml", "_category_.yaml", ".pages"] {
+            for name in [
+                "_category_.json", "_category_.yml", "_category_.yaml", ".pages", ".pages.yml",
+                ".nav.yml",
+            ] {
                 guard let settings = folder.settings(in: "\(start)/\(name)") else { continue }
-                folders[path] = (settings["label", "title"], settings.order)
+                folders[path] = (
+                    settings["label", "title"] ?? folders[path]?.label,
+                    settings.order ?? folders[path]?.order
+                )
+                for (place, name) in (settings.values["nav"] ?? []).enumerated() {
+                    places[path + [name]] = Double(place)
+                }
             }
         }
         var ranks: [(index: Int, orders: [Rank])] = []
@@ -297,7 +307,9 @@ struct MarkdownSite: ArticleSource {
                     folders[Array(page.path[...depth])], SitePage.withoutNumber(name)
                 )
                 let isFile = depth == page.path.count - 1
-                let order = isFile ? page.settings.order : section?.order
+                let order =
+                    places[Array(page.path[...depth])]
+                    ?? (isFile ? page.settings.order : section?.order)
                 let given = order ?? (plain == name ? nil : Double(name.prefix(while: \.isNumber)))
                 isOrdered = isOrdered || given != nil
                 orders.append(

@@ -22,7 +22,8 @@ struct SiteFolder {
     ]
     /// The files and folders of a generator's site that are no pages, in lower case.
     private static let skipped = [
-        "_site", "_includes", "_layouts", "_partials", "_snippets", "404.md", "summary.md",
+        "_site", "_includes", "_layouts", "_partials", "_snippets", "assets", "404.md",
+        "summary.md",
         "_sidebar.md", "_navbar.md",
     ]
     /// Those that are none at the top of a repository.

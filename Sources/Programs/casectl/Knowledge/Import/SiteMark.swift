@@ -46,10 +46,19 @@ struct SiteMark {
     var words: String? { value(of: Self.texts) }
     var address: String? { value(of: Self.addresses) }
 
+    /// The links that pairs of attributes such as `secondText` and `secondLink` describe.
+    var otherLinks: [(words: String, address: String)] {
+        attributes.sorted(by: <).compactMap { name, address in
+            guard name.count > 4, name.hasSuffix("link") else { return nil }
+            return attributes[name.dropLast(4) + "text"].map { ($0, address) }
+        }
+    }
+
     /// True if an attribute may stand for something that readers saw, and that the import lacks.
     var hasOtherAttributes: Bool {
         let known = Self.titles + Self.texts + Self.addresses + Self.looks
-        return !arguments.isEmpty || attributes.keys.contains { !known.contains($0) }
+        return !arguments.isEmpty
+            || attributes.keys.count { !known.contains($0) } > 2 * otherLinks.count
     }
 
     func value(of names: [String]) -> String? {
@@ -91,8 +100,8 @@ struct SiteMark {
     private static let templateRoles = table([
         (.hidden, "comment"), (.verbatim, "raw"), (.path, "link post_url ref relref"),
         (.include, "include include_relative include-markdown render partial readfile"),
-        (.block, "code content-ref capture rawhtml"), (.text(""), "assign"),
-        (.logic, "if elsif elif else unless for case when ifversion"),
+        (.block, "code content-ref capture rawhtml"),
+        (.logic, "if elsif elif else unless for case when ifversion assign set"),
     ])
 
     private static func table(_ rows: [(role: Role, names: String)]) -> [String: Role] {

@@ -90,11 +90,12 @@ struct SitePage {
         }
         for (key, values) in settings.values { context.variables["page." + key] = values.first }
         let folders = [
-            SiteFolder.parent(of: file), site.root + "/_includes", site.pages, site.root,
+            SiteFolder.parent(of: file), site.root + "/_includes", site.root + "/overrides",
+            site.pages, site.root,
         ]
         context.variables = context.variables.filter { $1.utf8.count <= Self.variableBytesMax }
         context.include = { name in
-            guard SiteFolder.isMarkdown(name) else { return nil }
+            guard SiteFolder.isMarkdown(name) || name.hasSuffix(".html") else { return nil }
             let paths = folders.map { "\($0)/\(name.replacing("@site/", with: ""))" }
             guard var lines = paths.lazy.compactMap(site.optionalLines).first?[...],
                 (try? FrontMatter(takingFrom: &lines)) != nil

@@ -89,7 +89,8 @@ extension SiteText {
             let isLiteral = "\"'".contains(name.first ?? " ") && !words.contains("date:")
             let literal = isLiteral ? name.quotedPart : nil
             let isSites =
-                context.generator == .jekyll || name.hasPrefix("site.") || name.hasPrefix("page.")
+                hasLogic || context.generator == .jekyll || name.hasPrefix("site.")
+                || name.hasPrefix("page.")
             if let value = context.variables[name.lowercased()] ?? literal {
                 write(value)
             } else if !isSites {
@@ -162,7 +163,9 @@ extension SiteText {
         case .text("<br>"): writeLineBreak()
         case .text(let text): write(text)
         case .path: write((mark.arguments.first ?? "").replacing(" ", with: "%20"))
-        case .logic: losses.append("{% \(mark.name) %} is not run: all that it encloses is shown")
+        case .logic:
+            hasLogic = true
+            losses.append("{% \(mark.name) %} is not run, and hides nothing")
         case .html where hasContent, .code where hasContent, .verbatim where hasContent,
             .hidden where hasContent:
             readWhole(mark, from: start)
@@ -314,6 +317,7 @@ extension SiteText {
             )
             losses += link.omitted
             write(block: Self.paragraphs([link.text, content]))
+        case .heading where top.role == .cell || isInTableRow: write(block: "**\(line)**")
         case .heading(let level):
             let id = mark.attributes["id"].map { " {#\($0)}" } ?? ""
             let heading = String(repeating: "#", count: level) + " " + line + id
@@ -370,6 +374,7 @@ extension SiteText {
             } else if let address {
                 parts.append(Self.link(Markdown.escaped(text: address), to: address))
             }
+            parts += mark.otherLinks.map { Self.link($0.words, to: $0.address) }
         }
         let text = Self.paragraphs(parts)
         let isAlone = scanner[0] == 10 && currentLine.count == padding.utf8.count

@@ -12,7 +12,7 @@ struct SiteText {
         var generator: SiteFolder.Generator?
         /// True if indentation makes no code.
         var isMDX = false
-        /// Returns the text of a Markdown file that the page includes.
+        /// Returns the text of a Markdown or HTML file that the page includes.
         var include: (String) -> String? = { _ in nil }
     }
 
@@ -42,6 +42,8 @@ struct SiteText {
     /// The files that MDX imports, by the names that it gives them.
     var imports: [String: String] = [:]
     var includes = 0
+    /// True once the page has turned out to be a template, in which `{{ … }}` is no text.
+    var hasLogic = false
     var losses: [String] = []
     /// For each id in the page, the anchor of the nearest heading. Empty for the top.
     var anchors: [String: String] = [:]
