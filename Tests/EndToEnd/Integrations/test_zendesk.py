@@ -9,15 +9,13 @@ import json
 import os
 import pathlib
 import re
-import subprocess
 import threading
 import time
-import urllib.error
 import urllib.parse
-import urllib.request
 
 import pytest
 
+from articles import get, run_import
 from stage import PIXEL
 
 SECRET = "Basic " + base64.b64encode(b"ann@shop.example/token:s3cret").decode()
@@ -56,23 +54,6 @@ def listing(lists, path, query, size):
     name, number = pathlib.PurePath(path).stem, int(query.get("page", 1))
     following = f"https://shop.zendesk.invalid{path}?page={number + 1}" if number * size < len(lists[name]) else None
     return 200, {}, json.dumps({name: lists[name][(number - 1) * size:number * size], "next_page": following}).encode()
-
-
-def run_import(node, *words):
-    """Returns the counts, and the report."""
-    done = subprocess.run(node.cluster.command("admin", "article", "import", *words, nodes=[1]), capture_output=True, text=True, timeout=1_800)
-    assert done.returncode == 0, done.stderr
-    return json.loads(done.stdout), done.stderr
-
-
-def get(address):
-    while True:
-        try:
-            return urllib.request.urlopen(address).read()
-        except urllib.error.HTTPError as error:
-            if error.code != 429:
-                raise
-            time.sleep(int(error.headers.get("Retry-After", 1)))
 
 
 def article(number, title, body, **more):
