@@ -117,6 +117,7 @@ final class TimerCheck {
         var result = result
         result.changes = world.chats.applied(command.command, result.changes)
         result.changes = world.schedules.applied(command.command, result.changes)
+        result.changes = world.triggers.applied(command.command, result.changes)
         result.changes = world.merges.applied(command.command, result.changes)
         for item in result.changes { note(item, isGiven: command.command.isGift) }
         if case .onCase(let inner, let scope) = command.command {

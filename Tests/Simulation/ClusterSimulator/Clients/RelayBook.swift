@@ -33,7 +33,8 @@ final class RelayBook {
     }
 
     func check() {
-        for id in world.book.caseIDs + world.chats.caseIDs + world.schedules.caseIDs {
+        let others = world.chats.caseIDs + world.schedules.caseIDs + world.triggers.caseIDs
+        for id in world.book.caseIDs + others {
             guard
                 let replica = world.leader(of: GroupID(shard: id.shard))
                     as? ReplicaHost<CheckedShard>
@@ -46,6 +47,7 @@ final class RelayBook {
                     check(id, entries.map(\.event))
                     world.chats.check(id, entries)
                     world.schedules.check(id, entries)
+                    world.triggers.check(id, entries)
                 }
             } catch {
                 world.fail("the mails of case \(id) can't be looked at: \(error)")

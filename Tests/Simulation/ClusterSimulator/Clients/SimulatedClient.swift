@@ -62,6 +62,10 @@ final class SimulatedClient {
             let (shard, command) = world.schedules.next(words: nextWords())
             return attempt(shard, until: world.now + 3_000_000, command) { [self] _ in rest() }
         }
+        if world.options.hasChats, world.chance(10) {
+            let (shard, command) = world.triggers.next(words: nextWords())
+            return attempt(shard, until: world.now + 3_000_000, command) { [self] _ in rest() }
+        }
         if world.options.hasMerges, world.chance(world.options.mergePercent) {
             return actOnMerges()
         }

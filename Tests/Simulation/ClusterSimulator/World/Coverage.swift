@@ -65,6 +65,7 @@ package enum Encounter: String, CaseIterable, Sendable {
     case mailRefused = "answer refused by the relay"
     case chatReplySeen = "chat reply seen in time"
     case chatRepliesEmailed = "unseen chat replies emailed"
+    case triggersRan = "triggers ran on a change or on time"
     case scheduledReplySent = "scheduled reply sent"
     case scheduledReplyHeld = "scheduled reply stopped by a message"
     case merged = "case merged into another"

@@ -62,6 +62,7 @@ package final class World: @unchecked Sendable {
     var typings: [String: Typing] = [:]
     private(set) lazy var relay = RelayBook(self)
     private(set) lazy var chats = ChatBook(self)
+    private(set) lazy var triggers = TriggerBook(self)
     private(set) lazy var schedules = ScheduleBook(self)
     private(set) lazy var merges = MergeBook(self)
     private(set) var clients: [SimulatedClient] = []
