@@ -53,7 +53,7 @@ def test_every_key_that_a_comment_names_exists(generator, documents):
     types = generator("json_types")
     known = {field.name for name in types.MESSAGES for field in types.fields(name)} | {value for name in types.ENUMS for _, value, _ in types.values(name)}
     known |= {"own_address", "quoted_lines", "sender_warning", "sent_at", "sent_via"}  # Entry.interaction is a map, which has these.
-    known |= {"declined_by", "due_soon"}  # Values of the texts Entry.field and Entry.new_value.
+    known |= {"declined_by", "due_soon", "triggers_stopped"}  # Values of the texts Entry.field and Entry.new_value.
     named = re.findall(r"<code>(?:([A-Z]\w+)\.(\w+)|([a-z]+_[a-z_]+))</code>", html.unescape(documents["referenceBody"] + documents["clusterReferenceBody"]))
     assert not {f"{message}.{field}" if message else key for message, field, key in named
                 if (key not in known if key else message not in types.MESSAGES or field not in [found.name for found in types.fields(message)])}

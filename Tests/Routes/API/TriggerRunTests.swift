@@ -135,10 +135,10 @@ import Testing
             let mine = try await node.call("Cases/List", ["mentions_me": true], as: eva)
             check(mine["cases"].texts("id"), is: [id])
             let desk = try await node.signIn("sam")
-            try await desk.visit("/cases/\(id)")
+            try await desk.visit("/desk/all/\(id)")
             desk.see("For you, @")
 
-            try await node.ctl("webhook set room --name chat --no-paused")
+            try await node.ctl("webhook set room --rename chat --no-paused")
             let events = try await room.through("case.triggered", id)
             check(events.map { $0["data"]["triggers"] }, is: [["VIP"]])
             check(events[0]["text"].text, has: "VIP: “Lamp”")
@@ -160,7 +160,7 @@ import Testing
             try await expect(["Bad"], on: id, centre)
             check(try await refusals(id, centre), is: ["case_ended"])
             let desk = try await node.signIn("sam")
-            try await desk.visit("/cases/\(id)")
+            try await desk.visit("/desk/all/\(id)")
             desk.see("Priority not set: the case is resolved or closed.")
 
             node.advance(by: .days(2))
@@ -174,7 +174,7 @@ import Testing
             }
             check(try await alerted(), is: [id])
             let later = try await node.signIn("sam")
-            try await later.visit("/cases?view=alerts")
+            try await later.visit("/desk/alerts")
             later.see("Dark")
             try await centre.execute(id, ["dismiss_alert": [:]])
             check(try await alerted(), is: [])
@@ -201,7 +201,7 @@ import Testing
                 expected.append("After \(hours)")
                 try await expect(expected, on: id, centre)
             }
-            try await centre.ctl("trigger set 'After 1' --name First")
+            try await centre.ctl("trigger set 'After 1' --rename First")
             try await centre.ctl("trigger set First --disabled")
             try await centre.ctl("trigger set First --enabled --include-due")
             try await centre.execute(id, ["add_tag": ["tag": "vip"]])
