@@ -510,6 +510,10 @@ that the webhook wants. A webhook wants all, unless you choose some with <code>-
 <td>a case begins, on any channel. Spam that begins in the Trash sends nothing</td>
 </tr>
 <tr>
+<td><code>case.triggered</code></td>
+<td>a trigger notifies this webhook, whatever its events. <code>data.triggers</code> has the names; no other webhook gets this type</td>
+</tr>
+<tr>
 <td><code>case.customer_replied</code></td>
 <td>the customer writes again</td>
 </tr>
@@ -711,6 +715,8 @@ channel's <strong>Workflows</strong>, and choose the template that posts to a ch
 </tr>
 </tbody>
 </table>
+<p>For only some cases, such as urgent ones, choose <code>case.triggered</code> alone, and let a trigger notify the webhook. The line then begins
+with the trigger's name.</p>
 <p>The room gets no message or note, but a case without a subject has its first words as its title. A title can't mention anybody or disguise
 a link. The link needs the desk's public URL.</p>
 <p>The card is validated against the published Adaptive Card schema. <strong>It has not been tried with Teams itself.</strong></p>

@@ -60,11 +60,8 @@ struct TriggerRunner: Sendable {
         return try await propose(order, on: record, key: "\(cause.version)")
     }
 
-    /// Runs the time triggers that are due on a case.
-    /// - Parameters:
-    ///   - record: the case, as it was read after `reads`.
-    ///   - reads: how far the mailboxes have been read.
-    /// - Returns: the time at which to look at the case again, if a trigger that is due must wait.
+    /// Runs the time triggers that are due on a case, which must have been read after `reads`.
+    /// Returns the time at which to look at the case again, if one of them must wait.
     func runWaits(
         on record: CaseRecord,
         due candidates: [Trigger],
