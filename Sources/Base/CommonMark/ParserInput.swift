@@ -129,6 +129,12 @@ struct ParserInput {
             (marks, followsText, columns, delimiterRows) = (0, false, 0, 0)
             return bytes += line.prefix(Self.prefixMax)
         }
+        // A heading ends the paragraph or table above it.
+        if case let signs = line.prefix(while: { $0 == "#" }), (1...6).contains(signs.count),
+            line[signs.endIndex...].first == 32
+        {
+            (marks, columns, delimiterRows) = (0, 0, 0)
+        }
         let isDeep = indent.count > 3 || indent.contains(9)
         var (rest, hasItem) = (line, false)
         while line.count - rest.count < Self.prefixMax, let size = markerSize(at: rest) {
@@ -214,7 +220,8 @@ struct ParserInput {
         before next: ArraySlice<UInt8>
     ) -> Bool {
         let hasBorder = line.first == UInt8(ascii: "|")
-        if line.isEmpty, !isItem { (columns, delimiterRows) = (0, 0) }
+        if line.isEmpty, !isItem { delimiterRows = 0 }
+        if line.isEmpty || isItem { columns = 0 }
         // In a message, the line below a table is no row just because no blank line is between.
         if columns > 0, cells + columns > Self.cellsMax || isMessage && !hasBorder {
             if cells + columns > Self.cellsMax { exceed(cells: true) }

@@ -21,6 +21,7 @@ import Testing
         }
         #expect(Markdown(message: Self.table + "\nEva").html() == html + "<p>Eva</p>")
         #expect(!Markdown("| | |\n|-|-|\n|a|b|").html().contains("<th"))
+        #expect(Markdown("|a|\n|-|\n# B\n" + Self.table).html().hasSuffix(html))
         #expect(Markdown("a | b<br>c").html() == "<p>a | b&lt;br&gt;c</p>")
     }
 
