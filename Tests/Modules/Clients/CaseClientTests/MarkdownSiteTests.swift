@@ -192,6 +192,13 @@ import Testing
         #expect(site.articles[try index("a", site)].change.text == "**Write**")
     }
 
+    @Test func aRepositoryMeansItsDocsUnlessItHasOtherArticles() throws {
+        try write(["s/README.md": "A", "s/docs/b.md": "B"])
+        #expect(try outline(site("s")) == ["b|b|"])
+        try write(["s/c.md": "C"])
+        #expect(try outline(site("s")) == ["c|c|", "docs-b|b|Docs", "readme|README|"])
+    }
+
     @Test func nothingOutsideTheSiteIsRead() async throws {
         try write([
             "secret.png": "Secret", "private/secret.md": "Secret", "SUMMARY.md": "",

@@ -41,6 +41,10 @@ import Testing
         ("<Card title=\"Go\" href=\"/go\">\n  Now\n</Card>", "[**Go**](/go)\n\nNow"),
         ("<Box moreText=\"A\" moreLink=\"b\" />", "[A](b)"),
         ("| A |\n|---|\n| <h2>B</h2> |", "| A |\n|---|\n| **B** |"),
+        (
+            "<table><tr><th>A</th></tr><tr><td>`<b>&`</td></tr></table>",
+            "| A |\n| --- |\n| `<b>&` |"
+        ),
         ("Name <Required />", "Name (Required)"),
         ("<details>\n<summary>Why</summary>\nSo\n</details>", "**Why**\n\nSo"),
         // Images and links.

@@ -72,6 +72,13 @@ struct SiteFolder {
         if folder.hasSuffix("/docs") { staticFolder = Self.parent(of: folder) + "/static" }
         let marks = [".git", ".github", ".gitignore", "package.json", "README.md", "static"]
         guard marks.contains(where: { Files.exists("\(folder)/\($0)") }) else { return }
+        // A repository's own files have names in capitals. Any other is an article.
+        let stems = try Files.names(in: folder).filter(Self.isMarkdown).map {
+            $0.prefix { $0 != "." }
+        }
+        guard
+            !stems.contains(where: { $0.contains(where: \.isLowercase) && $0.letters != "readme" })
+        else { return }
         let inner = Self.usualFolders.map { "\(folder)/\($0)" }.filter { Self.real($0) == $0 }
         for site in inner {
             guard let found = Self.site(at: site) else { continue }
@@ -116,7 +123,9 @@ struct SiteFolder {
     /// The folders in which an address that begins with a slash is looked for.
     var assetFolders: [String] {
         let folders = [pages, root].flatMap { folder in
-            ["/static", "/public", "/.vuepress/public", "", "/assets"].map { folder + $0 }
+            ["/static", "/public", "/.vuepress/public", "", "/assets", "/content"].map {
+                folder + $0
+            }
         }
         return folders + [staticFolder].compactMap { $0 }
     }

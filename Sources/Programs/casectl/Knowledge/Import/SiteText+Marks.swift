@@ -340,7 +340,14 @@ extension SiteText {
             let spans = ["colspan", "rowspan", "align"].compactMap { name in
                 mark.attributes[name].map { " \(name)=\"\($0.letters)\"" }
             }
-            let text = frame.role == .cell ? content.replacing("\n\n", with: "<br>") : content
+            // A cell's content is Markdown by now, in whose code a tag must not count again.
+            let signs = [
+                ("&", "&amp;"), ("<", "&lt;"), ("&lt;br>", "<br>"), ("\n\n", "<br>"),
+                ("\n- ", "<br>- "),
+            ]
+            let text =
+                frame.role == .cell
+                ? signs.reduce(content) { $0.replacing($1.0, with: $1.1) } : content
             write("<\(mark.key)\(spans.joined())>\(text)</\(mark.key)>\n")
         case .table:
             let table = Markdown.converting(html: "<table>\(content)</table>", isMarkdown: true)
