@@ -21,8 +21,11 @@ package struct ArticleQuote: Sendable {
     package func text(of article: Article) -> String {
         let t = Language.named(article.language) ?? Language.named(language) ?? .english
         let page = article.public ? HelpLink.path(of: article.slug) : "/articles/\(article.slug)"
+        // A message would show an anchor's definition as text.
+        let anchors = /(?: ?\{#[^\s{}]{1,200}\}){1,20}$/.anchorsMatchLineEndings()
+        let words = article.text.replacing(anchors, with: "")
         // A path or an anchor leads nowhere in an email.
-        let text = Markdown.rewriting(article.text) { link -> String? in
+        let text = Markdown.rewriting(words) { link -> String? in
             let address = link.address
             if link.isImage, ArticleImage.digest(ofPath: address) != nil { return nil }
             if address.hasPrefix("#") { return site + page + address }

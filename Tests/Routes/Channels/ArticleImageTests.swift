@@ -90,6 +90,21 @@ import Testing
         }
     }
 
+    @Test(.long) func anAgentsImagesAreLimitedButRepeatsAreFree() async throws {
+        try await withNode(largeLog: true) { node in
+            let eva = try await node.add("eva")
+            var refusal: CaseClientError?
+            for number in UInt8(1)...30 where refusal == nil {
+                do throws(CaseClientError) {
+                    try await eva.articles.addImage(gif(number, bytes: 5 << 20))
+                } catch { refusal = error }
+            }
+            check(refusal?.kind, is: .quotaExceeded)
+            try await eva.articles.addImage(gif(1, bytes: 5 << 20))
+            try await node.admin.articles.addImage(gif(31, bytes: 5 << 20))
+        }
+    }
+
     @Test func anArticleWithAnUnknownImageIsRefused() async throws {
         try await withNode { node in
             var text = ""
@@ -165,7 +180,15 @@ import Testing
             try await node.set("public-url", to: "https://help.example.com")
             let content = gif(1)
             let path = try await node.admin.articles.addImage(content)
-            let text = "![The switch](\(path))\n\n[Up](#top), [fuses](/help/fuses), `[a](/b)`"
+            let text = """
+                ![The switch](\(path)) {#top}
+
+                [Up](#top), [fuses](/help/fuses), `[a](/b)`
+
+                | Fuse | Size |
+                |---|---|
+                | Red | 10 A |
+                """
             try await node.ctl("article add lamp --public --text", text)
             let id = try await office.open("Dark")
             try await node.ctl("case reply \(id) --article lamp", as: office.eva)
@@ -178,7 +201,9 @@ import Testing
             check(email.html, has: "cid:")
             check(email.html, has: #"href="https://help.example.com/help/lamp#top""#)
             check(email.html, has: #"href="https://help.example.com/help/fuses""#)
+            check(email.html, has: "10 A</td>")
             check(email.text, has: "[a](/b)")
+            check(email.text, lacks: "{#")
             let caseID = try CaseID(checking: id)
             let entries = try await office.eva.cases.listEntries(caseID).entries
                 .filter { !$0.attachments.isEmpty }
