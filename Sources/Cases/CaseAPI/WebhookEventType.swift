@@ -1,7 +1,7 @@
 /// The values of `Webhook.events`. A change that fits several is named for the first.
 public enum WebhookEventType: String, CaseIterable, Sendable {
     case created = "case.created"
-    /// A trigger notifies this webhook, which gets the event whatever its `events` are.
+    /// A trigger notifies this webhook.
     case triggered = "case.triggered"
     case customerReplied = "case.customer_replied"
     case thirdPartyReplied = "case.third_party_replied"

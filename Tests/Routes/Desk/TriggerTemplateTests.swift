@@ -170,6 +170,16 @@ import Testing
             sam.see("the priority is not Urgent", in: ".triggers")
             sam.see("3 cases are already due for “Slow”, and are left out.", in: "#due")
 
+            // An admin sees no cases, and gets only the saved trigger's number.
+            let probe = Trigger(
+                name: "Slow",
+                when: .timeInStatus,
+                hours: 1,
+                from: ["kofi@example.com"]
+            )
+            check(try await office.sam.triggers.countDue(probe), is: 1)
+            check(try await node.admin.triggers.countDue(probe), is: 3)
+
             let later = try await office.mail("Later")
             let said = try await node.runCtl("trigger set Slow --add-tag slow --add-tag old")
             check(said.output + said.errors, has: "3 cases are due already")

@@ -602,7 +602,8 @@ public struct Trigger: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.alertSupervisors }
         _modify { Box.makeUnique(&box); yield &box.value.alertSupervisors }
     }
-    /// Action: sends the event `case.triggered` to the webhook of this name.
+    /// Action: sends the event `case.triggered` to the webhook of this name, whose `events` must
+    /// include it or be empty.
     public var webhook: String {
         get { box.value.webhook }
         _modify { Box.makeUnique(&box); yield &box.value.webhook }
@@ -771,7 +772,7 @@ public struct TestTriggerResponse: Hashable, Sendable, CallMessage {
 
 /// The number of cases that a trigger on time finds due already.
 public struct CountDueResponse: Hashable, Sendable, CallMessage {
-    /// It stops at 10,000.
+    /// The number of cases.
     public var count: UInt32 = 0
 
     public init() {}

@@ -35,7 +35,7 @@ public struct Webhook: Hashable, Sendable, CallMessage {
     /// `case.merged`, `case.resolved`, `case.closed`, `case.agent_replied`, `case.note_added`, `case.rated`,
     /// `case.sla_breached`, `case.status_changed`, `case.assigned`, `case.updated`, `case.removed`,
     /// `case.erased`, `customer.merged`, `customer.updated`, `customer.erased`. Empty for all.
-    /// `case.triggered` goes only to the webhook that a trigger names, also if it is not in this list.
+    /// `case.triggered` goes only to the webhook that a trigger names.
     public var events: [String] = []
     /// The body to send. The default is `json`.
     public var format: WebhookFormat?

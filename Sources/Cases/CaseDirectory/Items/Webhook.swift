@@ -20,6 +20,11 @@ extension WebhookRecord: RenamableItem {
         return webhook
     }
 
+    /// True if a trigger may notify the webhook. An admin decides that, and supervisors write triggers.
+    package var takesTriggers: Bool {
+        events.isEmpty || events.contains(WebhookEventType.triggered.rawValue)
+    }
+
     package func referrer(in state: SystemState) -> String? {
         state.trigger { $0.webhook.hasSameBytes(as: name) }
     }
@@ -53,6 +58,10 @@ extension WebhookRecord: RenamableItem {
             )
         }
         events = types.filter(events.contains)
+        if !takesTriggers, let trigger = referrer(in: state) {
+            let reason = "must include case.triggered, because \(trigger) notifies the webhook"
+            throw .invalid(field: "webhook.events", reason: reason)
+        }
         try validateHeader(replacing: known)
         serial = known?.serial ?? state.directoryVersion + 1
         if let known {

@@ -168,6 +168,9 @@ extension Trigger {
         guard webhook.isEmpty || state.webhook(webhook) != nil else {
             throw .unknown("webhook", field: "trigger.webhook")
         }
+        guard state.webhook(webhook)?.takesTriggers != false else {
+            throw Self.invalid("webhook", "takes a webhook whose events include case.triggered")
+        }
         guard !trash || assignee.isEmpty && !alertSupervisors else {
             throw Self.invalid("trash", "does not go with an assignee or a supervisor alert")
         }

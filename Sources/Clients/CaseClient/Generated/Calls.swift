@@ -898,11 +898,12 @@ extension CaseClient {
         }
 
         /// Counts the cases that meet the conditions of a `time-in-status` trigger, and have waited for its
-        /// hours already. The trigger leaves them out, unless it is saved with `include_due`.
+        /// hours already. The trigger leaves them out, unless it is saved with `include_due`. For an admin,
+        /// who sees no cases, it counts for the saved trigger of that name.
         /// - Parameters:
         ///   - trigger: The trigger. Only its conditions count, and it need not be saved.
         ///   - options: The deadline and token of this call.
-        /// - Returns: It stops at 10,000.
+        /// - Returns: The number of cases.
         public func countDue(
             _ trigger: Trigger,
             options: CaseCallOptions = CaseCallOptions()
@@ -910,7 +911,7 @@ extension CaseClient {
             try await client.read(TriggersMethods.countDue, .with { $0.trigger = trigger }, options.slow).count
         }
 
-        /// Returns the names of the webhooks, which supervisors can't list.
+        /// Returns the names of the webhooks that a trigger can notify. Supervisors can't list webhooks.
         /// - Parameters:
         ///   - options: The deadline and token of this call.
         /// - Returns: Sorted.

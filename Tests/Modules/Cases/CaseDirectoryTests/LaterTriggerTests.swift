@@ -135,6 +135,18 @@ import Testing
         cluster.must(.put(saved))
     }
 
+    @Test mutating func aTriggerNotifiesOnlyAWebhookThatTakesItsEvent() {
+        var webhook = WebhookRecord(name: "room", url: "https://chat.example")
+        webhook.events = ["customer.erased"]
+        let notifier = trigger("a", .overdue) { $0.webhook = "room" }
+        cluster.must(.put(notifier))
+        let narrowed = cluster.apply(.put(webhook)).refusal
+        #expect(narrowed?.description.hasPrefix("webhook.events: ") == true)
+        cluster.must(.remove(.trigger, "a"), .put(webhook))
+        let refusal = cluster.apply(.put(notifier)).refusal
+        #expect(refusal?.description.hasPrefix("trigger.webhook: ") == true)
+    }
+
     @Test mutating func eachConditionHoldsWithIsAndFailsWithIsNot() {
         let pairs: [(Change, Change)] = [
             ({ $0.statuses = [.new, .open] }, { $0.notStatuses = [.open] }),

@@ -31,7 +31,11 @@ struct TriggerService: Sendable {
         context.serve(&router, TriggersMethods.countDue, countDue)
         context.lookUp(&router, TriggersMethods.webhookNames) { _, actor throws(WireError) in
             try requireManager(actor)
-            return { state in WebhookNamesResponse.with { $0.names = state.webhooks.map(\.name) } }
+            return { state in
+                WebhookNamesResponse.with {
+                    $0.names = state.webhooks.filter(\.takesTriggers).map(\.name)
+                }
+            }
         }
     }
 
@@ -75,11 +79,21 @@ struct TriggerService: Sendable {
         _ actor: Actor
     ) async throws -> CountDueResponse {
         try requireManager(actor)
-        guard request.trigger.runsOn == .timeInStatus else {
+        var trigger = request.trigger
+        // Conditions of their own would let an admin ask about one customer's cases, unaudited.
+        if actor.role != .supervisor {
+            try await context.catchUpDirectory()
+            guard let saved = context.system.machine.state.item(Trigger.self, named: trigger.name)
+            else {
+                throw WireError(SystemRefusal.notFound(field: "trigger.name", id: trigger.name))
+            }
+            trigger = saved
+        }
+        guard trigger.runsOn == .timeInStatus else {
             throw WireError.invalid("trigger.when", "must be time-in-status")
         }
         var response = CountDueResponse()
-        response.count = try await TriggerTest(try await tried(request.trigger), intake).countDue()
+        response.count = try await TriggerTest(try await tried(trigger), intake).countDue()
         return response
     }
 

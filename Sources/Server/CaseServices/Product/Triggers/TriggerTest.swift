@@ -10,8 +10,6 @@ import Primitives
 /// Profiles and business hours are today's, because they have no history.
 struct TriggerTest: Sendable {
     static let casesMax = 1_000
-    /// A count of due cases stops here.
-    private static let dueMax = 10_000
     /// The number of cases that are read at once. Each may bring a raw email of 4 MiB.
     private static let concurrentMax = 4
 
@@ -50,14 +48,13 @@ struct TriggerTest: Sendable {
         }
         var count = 0
         for shard in context.shards {
-            var query: ReadDueCases? = ReadDueCases(ranges: stays)
-            while let next = query, count < Self.dueMax {
-                let page = try await context.query(next, of: shard)
-                count += try await matches(among: page.records.filter(\.runsTriggers)).count
-                query = page.rest
+            try await context.forEachDue(ReadDueCases(ranges: stays), in: shard) { records in
+                for record in records where record.runsTriggers {
+                    if try await isMatch(record) { count += 1 }
+                }
             }
         }
-        return UInt32(min(count, Self.dueMax))
+        return UInt32(clamping: count)
     }
 
     private func matches(among records: [CaseRecord]) async throws -> [TriggerMatch] {

@@ -207,9 +207,7 @@ extension WebhookChange {
 
     /// The type for a webhook with these `events`, or nil if it wants none that fits.
     func firstType(among wanted: [String]) -> String? {
-        types.first {
-            wanted.isEmpty || wanted.contains($0) || $0 == WebhookEventType.triggered.rawValue
-        }
+        types.first { wanted.isEmpty || wanted.contains($0) }
     }
 }
 

@@ -72,14 +72,6 @@ extension TriggerPages {
             (target, items) = (queue.name, [queue])
         } else if template == .urgentToChat, target.isEmpty || !form["url"].isEmpty {
             let webhook = TriggerTemplate.newWebhook(url: form.required("url"), t)
-            if pages.webhooks.contains(webhook.name) {
-                form.reject(
-                    "url",
-                    t(
-                        "The webhook “\(webhook.name)” exists already. Choose it, or rename it first."
-                    )
-                )
-            }
             (target, items) = (webhook.name, [webhook])
         }
         for trigger in template.triggers(t, target: target) { items.append(trigger) }
@@ -93,9 +85,15 @@ extension TriggerPages {
                     options: calls.options
                 )
             }
-            guard let error, error.kind != .exists else { continue }
+            // Another webhook of that name would get the cases.
+            guard let error, error.kind != .exists || item is Webhook else { continue }
             status = DeskRoutes.status(of: error)
-            if error.fieldName == "url", error.kind == .invalid {
+            if error.kind == .exists {
+                form.reject(
+                    "url",
+                    t("The webhook “\(item.name)” exists already. Choose it, or rename it first.")
+                )
+            } else if error.fieldName == "url", error.kind == .invalid {
                 form.reject(
                     "url",
                     t("Enter a public link such as \("https://hooks.slack.com/services/…").")

@@ -126,7 +126,10 @@ struct WebhookPages: EntryPages {
                 t("Events"),
                 Choices(options: WebhookEventType.allCases.map { ($0.rawValue, $0.title(t)) }),
                 \.events,
-                hint: t("Choose none to get all.")
+                hint: t("Choose none to get all."),
+                refusals: [
+                    .invalid: t("A trigger notifies this webhook. Change the trigger first.")
+                ]
             ),
             Property(
                 "user",
