@@ -71,14 +71,14 @@ extension Markdown {
         return digests
     }
 
-    /// The words of the first paragraph that has some outside links, and is in no list: a table of
-    /// contents and an image are skipped. Plain text on one line, or empty.
+    /// The words of the first paragraph that has some outside links, and is in no list or quote:
+    /// a table of contents, a call-out and an image are skipped. Plain text on one line, or empty.
     package var firstParagraph: String {
         var (words, lists, isInLink, isProse) = ("", 0, false, false)
         for token in tokens {
             switch token {
-            case .open(.list): lists += 1
-            case .close(.list): lists -= 1
+            case .open(.list), .open(.quotation): lists += 1
+            case .close(.list), .close(.quotation): lists -= 1
             case .open(.link): isInLink = true
             case .close(.link): isInLink = false
             case .open(.paragraph): (words, isProse) = ("", false)

@@ -5,10 +5,12 @@ extension Markdown {
     /// Returns the first paragraph, as Markdown, of an article that does not fit into a chat or an
     /// automatic email: a long one, or one with images or tables. Nil for any other article.
     package static func summary(of article: String) -> String? {
-        let text = Markdown(article)
-        guard article.utf8.count > wholeBytesMax || text.hasImages || text.hasTables else {
-            return nil
-        }
-        return escaped(text: text.firstParagraph)
+        Markdown(article).summary(sourceBytes: article.utf8.count)
+    }
+
+    /// The same for an article that is parsed already.
+    package func summary(sourceBytes: Int) -> String? {
+        guard sourceBytes > Self.wholeBytesMax || hasImages || hasTables else { return nil }
+        return Self.escaped(text: firstParagraph)
     }
 }

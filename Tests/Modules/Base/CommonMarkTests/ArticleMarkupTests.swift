@@ -63,6 +63,7 @@ import Testing
         let text =
             "# A\n\n![b](/help/images/\(Self.digest))\n\n- c\n\n[d](#a)\n\nRead\n[this](#a).\n\nMore"
         #expect(Markdown(text).firstParagraph == "Read this.")
+        #expect(Markdown("> **Warning**\n\nRead.").firstParagraph == "Read.")
     }
 
     @Test func aLargeArticleIsShownWhole() {

@@ -59,7 +59,7 @@ final class HelpCache: Sendable {
         (article.text, article.html) = (record.text, text.html(hasAnchors: true))
         let start = Markdown.escaped(text: text.firstParagraph)
         article.excerpt = (start.isEmpty ? text : Markdown(start)).excerpt()
-        let forChat = Markdown.summary(of: record.text).map { Markdown($0) } ?? text
+        let forChat = text.summary(sourceBytes: record.text.utf8.count).map { Markdown($0) } ?? text
         article.chatHtml = forChat.html(topHeading: 3, page: HelpLink.path(of: record.name))
         // The highest level that has several headings gives the best overview.
         let all = text.headings.filter { !$0.text.isEmpty && !$0.anchor.isEmpty }
