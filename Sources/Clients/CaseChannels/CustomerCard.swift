@@ -1,6 +1,8 @@
 import CaseClient
+import HTTP1Transport
 import HTTPTypes
 import Hummingbird
+import NIOCore
 import Translations
 import WebPages
 
@@ -35,9 +37,26 @@ struct CustomerCard {
             <link rel="icon" href="data:,">\(head)\(brand.styleLink)</head>
             <body>\(body)</body></html>
             """
-        var response = Response(page, status: status)
+        var response = Response(forStranger: page.text, type: "text/html", status: status)
         response.headers[.contentSecurityPolicy] =
             "default-src 'none'; style-src 'self'; img-src 'self' data:; base-uri 'none'; " + policy
         return response
+    }
+}
+
+extension Response {
+    /// A large text counts against the memory that slow readers may hold, and gets 503 without room.
+    init(forStranger text: String, type: String, status: HTTPResponse.Status = .ok) {
+        var body = ResponseBody(byteBuffer: ByteBuffer(string: text))
+        if text.utf8.count > 64 << 10, let connection = HTTP1Connection.current {
+            let bytes = Array(text.utf8)
+            do {
+                body = try connection.responseBody(length: bytes.count, first: bytes) { _ in [] }
+            } catch {
+                self.init(status: .serviceUnavailable)
+                return
+            }
+        }
+        self.init(status: status, headers: [.contentType: "\(type); charset=utf-8"], body: body)
     }
 }

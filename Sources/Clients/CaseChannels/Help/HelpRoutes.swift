@@ -3,7 +3,6 @@ import Foundation
 import HTTP1Transport
 import HTTPTypes
 import Hummingbird
-import NIOCore
 import Synchronization
 import Translations
 import WebPages
@@ -127,7 +126,7 @@ extension ChannelRoutes {
                 \(entries)</urlset>
 
                 """
-            return Self.file(xml.text, type: "application/xml")
+            return Response(forStranger: xml.text, type: "application/xml")
         }
         return try await helpPage(request, render) {
             var found = try await client.helpCenter.list(options: Self.reading)
@@ -145,15 +144,7 @@ extension ChannelRoutes {
     private static func robots(of site: String) -> Response {
         let allowed = ["/help", "/hc/", "/brand/", "/sitemap.xml"].map { "Allow: \($0)\n" }.joined()
         let text = "User-agent: *\n\(allowed)Disallow: /\n\nSitemap: \(site)/sitemap.xml\n"
-        return file(text, type: "text/plain")
-    }
-
-    private static func file(_ text: String, type: String) -> Response {
-        Response(
-            status: .ok,
-            headers: [.contentType: "\(type); charset=utf-8"],
-            body: ResponseBody(byteBuffer: ByteBuffer(string: text))
-        )
+        return Response(forStranger: text, type: "text/plain")
     }
 
     private func helpPage(
