@@ -211,6 +211,8 @@ extension Form {
     fileprivate mutating func reject(article error: CaseClientError) {
         switch error.field {
         case "article.ai_approved": reject("text", t("This field is required."))
+        case "article.text" where error.message.contains(ArticleImage.folder):
+            reject("text", t("An image is no longer stored. Remove it, and add it again."))
         case "article.text" where error.kind == .invalid:
             reject("text", t("This text is too complex to show. Split it into several articles."))
         case "articles": reject("", t("There is no room for more articles. Delete one first."))

@@ -44,7 +44,10 @@ struct ArticlePage {
     /// Renders an article's text.
     static func body(_ text: String, _ language: String, _ t: Language) -> HTML {
         guard !text.isEmpty else { return #"<p class="prose soft">\#(t("No text yet"))</p>"# }
-        let markup = HTML(stringLiteral: Markdown(text).html(opensNewTab: true, hasAnchors: true))
+        // The prefix keeps a heading's anchor apart from the ids of the desk's own elements.
+        let prefixed = Markdown(text).html(opensNewTab: true, hasAnchors: true)
+            .replacing(" id=\"", with: " id=\"in-").replacing(" href=\"#", with: " href=\"#in-")
+        let markup = HTML(stringLiteral: prefixed)
         return #"<div class="prose" lang="\#(language)" translate="no">\#(markup)</div>"#
     }
 

@@ -44,7 +44,7 @@ struct ArticleList: Component {
             <li><button id="read-\(article.slug)" data-read="\(article.slug)" aria-expanded="false" \
             data-command="\(t("Read “\(article.title)”"))"\(article.public ? nil : shortcut)>\((article.public ? Icon.book : .lock).html())\
             <span class="cut" translate="no">\(article.title)</span>\
-            <small class="cut" aria-hidden="true" translate="no">\(Markdown(article.text).excerpt(count: 100))</small></button>\(sample)\(end)</li>
+            <small class="cut" aria-hidden="true" translate="no">\(Markdown(String(article.text.prefix(1_024))).excerpt(count: 100))</small></button>\(sample)\(end)</li>
             """
     }
 }
