@@ -133,15 +133,6 @@ extension TriggerPages {
                 invalid: t("Each word or phrase needs a letter or a digit.")
             ),
             condition(
-                "ratings",
-                t("Rating"),
-                Choices(options: ratings),
-                \.ratings,
-                \.notRatings,
-                text: { "\($0)" },
-                value: { UInt32($0) }
-            ),
-            condition(
                 "statuses",
                 t("Status"),
                 StatusChoices(t),
@@ -171,11 +162,22 @@ extension TriggerPages {
             condition(
                 "assignees",
                 t("Assignee"),
-                Choices(options: [(Trigger.unassigned, t("Unassigned"))] + assignees),
+                Choices(
+                    options: [(Trigger.unassigned, t("Unassigned", context: "case"))] + assignees
+                ),
                 \.assignees,
                 \.notAssignees,
                 text: { $0 },
                 value: { $0 }
+            ),
+            condition(
+                "ratings",
+                t("Rating"),
+                Choices(options: ratings),
+                \.ratings,
+                \.notRatings,
+                text: { "\($0)" },
+                value: { UInt32($0) }
             ),
         ])
     }

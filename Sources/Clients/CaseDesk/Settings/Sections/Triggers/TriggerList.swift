@@ -127,6 +127,12 @@ struct TriggerList: Component {
         }
         // A wait's own sentence has its statuses.
         let statuses = trigger.runsOn == .timeInStatus ? [] : trigger.statuses
+        let assignee = test(
+            t.markup("the assignee"),
+            trigger.assignees,
+            trigger.notAssignees,
+            word: person
+        )
         var parts: [HTML?] = [
             test(t.markup("the status"), statuses, trigger.notStatuses) { t.word(for: $0) },
             test(t.markup("the priority"), trigger.priorities, trigger.notPriorities) {
@@ -135,7 +141,8 @@ struct TriggerList: Component {
             test(t.markup("the queue"), trigger.queues, trigger.notQueues) {
                 data.queues.title(of: $0)
             },
-            test(t.markup("the assignee"), trigger.assignees, trigger.notAssignees, word: person),
+            trigger.notAssignees == [Trigger.unassigned]
+                ? t.markup("it has an assignee") : assignee,
             test(t.markup("the rating"), trigger.ratings, trigger.notRatings) {
                 t.ratingWords[Int($0) - 1]
             },

@@ -7,11 +7,13 @@ import WebPages
 
 /// The templates below the list. Each is added with one button, together with what it needs.
 extension TriggerPages {
-    /// Renders the templates that have not been added.
+    /// Renders the templates that have not been added, in any language.
     var templates: HTML? {
         let names = triggers.map(\.name)
         let missing = TriggerTemplate.allCases.filter { template in
-            !template.triggers(t).allSatisfy { names.contains($0.name) }
+            !Language.all.contains { language in
+                template.triggers(language).allSatisfy { names.contains($0.name) }
+            }
         }
         guard !missing.isEmpty else { return nil }
         let items = missing.map { row(of: $0, Form(t)) }
