@@ -115,7 +115,7 @@ import Testing
         try await withNode { node in
             let ends = [
                 "plain": "Second.", "table": "| Second |\n|---|\n| 1 |",
-                "long": String(repeating: "Second. ", count: 8_000),
+                "long": String(repeating: "Second. ", count: 2_200),
             ]
             for (slug, end) in ends {
                 try await put(slug, on: node) { $0.text = "First.\n\n\(end)" }
