@@ -123,6 +123,8 @@ import Testing
             let refused = try await node.send("Articles/Put", request.bytes, as: node.admin)
             check(refused.status, is: 400)
             check(refused.text, has: "article.text")
+            let escaped = "![](\\\(Self.unknown))"
+            try await node.ctl("article add lamp --text", escaped, refuses: "escape")
             // Another site's image is only a link.
             try await node.ctl("article add lamp --text", "![](https://e.example\(Self.unknown))")
         }

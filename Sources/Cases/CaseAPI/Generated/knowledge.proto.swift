@@ -407,7 +407,7 @@ public struct AddImageResponse: Hashable, Sendable, CallMessage {
 public struct GetImageRequest: Hashable, Sendable, CallMessage {
     /// The image's path, as an article's text has it: `/help/images/DIGEST`.
     public var path: String = ""
-    /// The chunk's number, starting at 0. Every chunk except the last is 1 MiB.
+    /// The chunk's number, starting at 0. Every chunk except the last is 1 MiB, and later ones are empty.
     public var chunk: UInt32 = 0
 
     public init() {}

@@ -57,16 +57,18 @@ extension ChannelRoutes {
         _ request: Request,
         read: @escaping @Sendable (UInt32) async throws -> ImageChunk
     ) async throws -> Response {
-        let first = try await read(0)
-        guard let type = ArticleImage.fileType(of: first.content),
-            let connection = HTTP1Connection.current
-        else { return Response(status: .notFound) }
         let tag = "\"\(request.uri.path.dropFirst(ArticleImage.folder.count))\""
         var headers: HTTPFields = [.eTag: tag, .cacheControl: "private, no-cache"]
         // A proxy that compresses makes the tag a weak one.
         if request.headers[.ifNoneMatch]?.hasSuffix(tag) == true {
+            // The empty chunk past the end shows that the reader may still have the image.
+            _ = try await read(.max)
             return Response(status: .notModified, headers: headers)
         }
+        let first = try await read(0)
+        guard let type = ArticleImage.fileType(of: first.content),
+            let connection = HTTP1Connection.current
+        else { return Response(status: .notFound) }
         headers[.contentType] = "image/\(type)"
         // A browser's built-in image viewer needs inline styles.
         headers[.contentSecurityPolicy] =

@@ -2100,7 +2100,7 @@ extension CaseClient {
         /// token returns the whole image.
         /// - Parameters:
         ///   - path: The image's path, as an article's text has it: `/help/images/DIGEST`.
-        ///   - chunk: The chunk's number, starting at 0. Every chunk except the last is 1 MiB.
+        ///   - chunk: The chunk's number, starting at 0. Every chunk except the last is 1 MiB, and later ones are empty.
         ///   - options: The deadline and token of this call.
         public func imageChunk(
             _ path: String,
@@ -2192,7 +2192,7 @@ extension CaseClient {
         /// call it. Other programs use `GET /help/images/DIGEST`.
         /// - Parameters:
         ///   - path: The image's path, as an article's text has it: `/help/images/DIGEST`.
-        ///   - chunk: The chunk's number, starting at 0. Every chunk except the last is 1 MiB.
+        ///   - chunk: The chunk's number, starting at 0. Every chunk except the last is 1 MiB, and later ones are empty.
         ///   - options: The deadline and token of this call.
         public func imageChunk(
             _ path: String,

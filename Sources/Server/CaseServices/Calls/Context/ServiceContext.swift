@@ -38,6 +38,8 @@ package final class ServiceContext: Sendable {
     let articleIndex = ArticleIndex()
     let articleVectors = ArticleVectors()
     let helpCache = HelpCache()
+    /// Lets one command at a time copy articles' images into its case.
+    let imageCopies = KeyedLock()
     let nodeProblems = NodeProblems()
     let suspectShards = SuspectShards()
     /// Encrypts what grants no right: positions, and the keys of drafts. Its key never changes.

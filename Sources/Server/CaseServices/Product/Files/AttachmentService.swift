@@ -75,7 +75,8 @@ struct AttachmentService: Sendable {
             size: UInt64(file.content.count),
             sha256: SHA256Digest(hashing: file.content)
         )
-        let upload = try budgets(for: request, of: holder, isCustomer: isCustomer)
+        let id = request.caseIDText.isEmpty ? nil : try cases.locate(request.caseIDText).0
+        let upload = Self.budgets(for: stored, in: id, by: actor, context)
         try await context.store(file.content, as: stored, in: shard, upload: upload)
         let bytes = stored.encodedBytes
         return .with { $0.token = PageToken.encode(context.proof(of: bytes, actor, shard) + bytes) }
@@ -89,18 +90,20 @@ struct AttachmentService: Sendable {
         }
     }
 
-    private func budgets(
-        for request: UploadAttachmentRequest,
-        of holder: String,
-        isCustomer: Bool
-    ) throws -> Upload {
-        let context = cases.context
+    /// The budgets that a file must fit until a command attaches it. `id` is nil for a new case.
+    static func budgets(
+        for file: Attachment,
+        in id: CaseID?,
+        by actor: Actor,
+        _ context: ServiceContext
+    ) -> Upload {
+        let isCustomer = actor.role == .requester
         let part = max(Self.clusterBytesMax / UInt64(context.shards.count), Self.unattachedBytesMax)
         return Upload(
-            caseID: request.caseIDText.isEmpty ? nil : try cases.locate(request.caseIDText).0,
-            holder: context.derivedKey("uploader \(holder)"),
+            caseID: id,
+            holder: context.derivedKey("uploader \(actor.payer.name)"),
             isCustomers: isCustomer,
-            size: UInt64(max(request.content.count, Self.countedBytesMin)),
+            size: max(file.size, UInt64(Self.countedBytesMin)),
             shardBytesMax: isCustomer ? part : part * Self.staffFactor,
             unattachedBytesMax: Self.unattachedBytesMax,
             caseBytesMax: Self.caseBytesMax

@@ -60,7 +60,13 @@ struct ArticleImageService: Sendable {
         let file = Attachment(size: UInt64(content.count), sha256: SHA256Digest(hashing: content))
         let shard = context.shard(ofImage: file.sha256)
         let keep = ShardRequest<QuotaDecision>.addImage(file.sha256, size: file.size)
-        if try await context.propose(keep, to: shard).refusalAsError.get() == .granted {
+        // A case's attachment with the same bytes does not count: it is outside the limits here.
+        let known = try await context.query(
+            ReadImageChunk(file: file.sha256, number: .max),
+            of: shard
+        )
+        if known != nil, try await context.propose(keep, to: shard).refusalAsError.get() == .granted
+        {
             return file.sha256
         }
         guard await turns.enter("", waitingMax: Self.waitingMax) else {
@@ -164,9 +170,12 @@ extension ServiceContext {
         let home = shard(ofImage: files[0])
         let kept = try await propose(.keepImages(files), to: home).refusalAsError.get()
         guard kept.count < files.count else { return }
-        guard files.count > 1 else { throw WireError.missingImage(files[0], in: "article.text") }
-        try await keep(Array(files.prefix(files.count / 2)))
-        try await keep(Array(files.dropFirst(files.count / 2)))
+        for file in files
+        where try await query(ReadImageChunk(file: file, number: .max), of: home) == nil {
+            throw WireError.missingImage(file, in: "article.text")
+        }
+        // The missing image has been added meanwhile, so the client's retry succeeds.
+        throw WireError(ReplicaFailure.outcomeUnknown)
     }
 
     /// Returns a whole image, or nil if it is not stored.
@@ -192,13 +201,11 @@ extension ReadImageChunk: ShardQuery {
     static let readsFile = true
 
     func read(_ shard: ShardReader) throws -> ImageChunk? {
-        guard let size = try shard.size(ofImage: file),
-            let content = try shard.content(of: .chunk(file: file, number: UInt64(number)))
-                .checked()
-        else { return nil }
+        guard let size = try shard.size(ofImage: file) else { return nil }
         var chunk = ImageChunk()
-        (chunk.content, chunk.size) = (content, UInt32(size))
-        chunk.more = (Int(number) + 1) * CaseLimits.chunkBytes < size
+        chunk.content =
+            try shard.content(of: .chunk(file: file, number: UInt64(number))).checked() ?? []
+        (chunk.size, chunk.more) = (UInt32(size), (Int(number) + 1) * CaseLimits.chunkBytes < size)
         return chunk
     }
 }

@@ -57,7 +57,12 @@ struct ArticleService: Sendable {
     /// Refuses a text that the help center could not show whole. The parser is slow on some hostile
     /// input, so it runs off the event loop.
     private static func checkLimits(of text: String) async throws {
-        let reason = try await NIOThreadPool.singleton.runIfActive { Markdown(text).exceededLimit }
+        let reason = try await NIOThreadPool.singleton.runIfActive { () -> String? in
+            let (markdown, named) = (Markdown(text), ArticleImage.digests(in: text))
+            // The system group would not see such an image, and so would not keep it.
+            let isPlain = Set(markdown.imageDigests).isSubset(of: named.map(\.description))
+            return isPlain ? markdown.exceededLimit : "has an escape in an image's path"
+        }
         if let reason { throw WireError.invalid("article.text", reason) }
     }
 

@@ -16,12 +16,23 @@ extension CaseCommand {
 }
 
 extension ServiceContext {
+    /// A waiting command holds no image yet. The replies of a bulk action fit.
+    private static let imageCopiesWaitingMax = 128
+
     /// Copies the articles' images in a command's messages to `shard`, and returns the command with
     /// them as its attachments.
     func attachingArticleImages(
         to given: CaseCommand,
         in shard: GroupRoute<ShardMachine>
     ) async throws -> CaseCommand {
+        if let id = given.target {
+            _ = try await query(GetCase(caller: given.actor, id: id, request: .init()), of: shard)
+        }
+        guard await imageCopies.enter("", waitingMax: Self.imageCopiesWaitingMax) else {
+            let limit = Self.imageCopiesWaitingMax + 1
+            throw WireError(ReplicaFailure.overloaded(inFlight: limit, limit: limit))
+        }
+        defer { imageCopies.leave("") }
         var command = given
         var addresses: [String: String] = [:]
         for (field, text) in given.action.messages(by: given.actor) {
@@ -45,7 +56,13 @@ extension ServiceContext {
                 else {
                     throw WireError.invalid(field, "shows more images than a message can take")
                 }
-                try await store(content, as: file, in: shard)
+                let upload = AttachmentService.budgets(
+                    for: file,
+                    in: given.target,
+                    by: given.actor,
+                    self
+                )
+                try await store(content, as: file, in: shard, upload: upload)
                 addresses[image.address] = Markdown.imageScheme + file.fileName
             }
         }
