@@ -72,7 +72,8 @@ extension Markdown {
                 html += alignment.map { " align=\"\($0)\">" } ?? ">"
             case .articleImage(let digest, let description):
                 // A link needs words for a screen reader.
-                let words = Self.escapedHTML(description.isEmpty ? link ?? "" : description)
+                let start = String(decoding: (link ?? "").utf8.prefix(40), as: UTF8.self)
+                let words = Self.escapedHTML(description.isEmpty ? start : description)
                 let source = Self.escapedHTML(site) + Self.imageFolder + digest
                 html += #"<img src="\#(source)" alt="\#(words)" loading="lazy">"#
             case .open(.list(let start?, _)) where start != 1: html += #"<ol start="\#(start)">"#

@@ -10,7 +10,7 @@ struct TokenReader {
     /// Further elements are only their text, because one byte of markup can cost 25 of HTML.
     /// Tables have a limit of their own.
     private static let elementsMax = 10_000
-    /// The limit of all link addresses together. One reference can be used thousands of times.
+    /// The limit of all addresses together, as HTML. One reference can be used thousands of times.
     private static let linkBytesMax = 256 << 10
 
     /// Registering is not thread-safe, so it happens once.
@@ -95,7 +95,7 @@ struct TokenReader {
         case CMARK_NODE_LINK: return appendBareAddress(node)
         case CMARK_NODE_IMAGE:
             let address = ParserInput.restored(cmark_node_get_url(node))
-            if let digest = Links.imageDigest(in: address) {
+            if let digest = Links.imageDigest(in: address), takeLink(bytes: address.utf8.count) {
                 tokens.append(.articleImage(digest: digest, description: Self.words(in: node)))
                 return true
             }
@@ -171,15 +171,16 @@ struct TokenReader {
     }
 
     private mutating func link(to address: String) -> Markdown.Element? {
-        guard !isInLink, let safe = Links.safe(address, isMessage: isMessage), takeElement()
-        else { return nil }
-        linkBytes += safe.utf8.count
-        guard linkBytes <= Self.linkBytesMax else {
-            exceededLimit =
-                "has links whose addresses exceed \(Self.linkBytesMax >> 10) kB together"
-            return nil
-        }
-        return .link(safe)
+        guard !isInLink, let safe = Links.safe(address, isMessage: isMessage) else { return nil }
+        let escapes = safe.utf8.count { "&<>\"'".utf8.contains($0) }
+        return takeLink(bytes: safe.utf8.count + 5 * escapes) ? .link(safe) : nil
+    }
+
+    private mutating func takeLink(bytes: Int) -> Bool {
+        linkBytes += bytes
+        guard linkBytes > Self.linkBytesMax else { return takeElement() }
+        exceededLimit = "has links and images whose addresses exceed \(Self.linkBytesMax >> 10) kB"
+        return false
     }
 
     private mutating func enter(_ node: Node) {

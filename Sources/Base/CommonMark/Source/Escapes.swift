@@ -41,6 +41,7 @@ enum Escapes {
         for (index, scalar) in scalars.enumerated() where scalar >= " " {
             switch scalar {
             case " ": text += "%20"
+            case "`": text += "%60"
             case "\\", "(", ")", "<", ">": text += "\\\(scalar)"
             case "&" where beginsReference(scalars[(index + 1)...]): text += "&amp;"
             default: text.unicodeScalars.append(scalar)

@@ -157,7 +157,10 @@ private enum AddressScanner {
             case "[": openings.append(start..<index)
             case "]":
                 let opening = openings.popLast()
-                guard next == 40 || next == 58,
+                let before = source[..<(opening?.lowerBound ?? 0)].suffix(64).last {
+                    !$0.isBlank && $0 != 62
+                }
+                guard next == 40 || next == 58 && opening != nil && before ?? 10 == 10,
                     let (address, whole) = destination(in: source[(index + 1)...])
                 else { break }
                 let close = source[whole.upperBound...].prefix(titleBytesMax).firstIndex(of: 41)
@@ -190,6 +193,8 @@ private enum AddressScanner {
         var (index, depth) = (start, 0)
         while index < rest.endIndex {
             let byte = rest[index]
+            // A backtick may end code, which must stay code in the copy.
+            if byte == 96 { return nil }
             if isQuoted, byte == 62 { return (start..<index, (start - 1)..<(index + 1)) }
             if isQuoted ? byte == 10 || byte == 60 : byte <= 32 || byte == 41 && depth == 0 {
                 break

@@ -95,6 +95,12 @@ import Testing
         #expect(parsed.html(hasAnchors: true).utf8.count < 1 << 20)
     }
 
+    @Test func imagesInALinkDoNotRepeatItsAddress() {
+        let link = "[" + repeated("![][a] ", 3_000) + "](/" + repeated("&", 2_000) + ")\n\n"
+        let text = Markdown(repeated(link, 60_000) + "[a]: /help/images/" + Self.digest)
+        #expect(text.hasImages && text.html().utf8.count < 2 << 20)
+    }
+
     @Test func equalHeadingsCostNoMoreThanOthers() {
         #expect(isLinear({ repeated("# a\n", $0) }, { _ = Markdown($0).html(hasAnchors: true) }))
     }

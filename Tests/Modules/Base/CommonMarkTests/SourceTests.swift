@@ -25,6 +25,7 @@ import Testing
             Markdown.rewriting(text) { $0.address == "gone" ? "" : "/" + $0.address } == expected
         )
         #expect(Markdown.rewriting(text) { _ in nil } == text)
+        #expect(Markdown.destinations(in: "`[hh]:[mm]` or `x`, `a](b` `c`").isEmpty)
     }
 
     @Test(arguments: [

@@ -20,6 +20,21 @@ import Testing
         )
     }
 
+    @Test func anArticlesTableAndAnchorsWorkInAnEmail() {
+        let (text, url) = (
+            "| Plan | Price |\n|---|--:|\n| [One](#one) | 5 |", "https://a.se/help/b"
+        )
+        let layout = EmailLayout(
+            company: "",
+            languageCode: "en",
+            [.article(title: "B", url: url, text: text)]
+        )
+        #expect(layout.text.hasSuffix("Plan | Price\nOne (\(url)#one) | 5\n"))
+        for part in ["<thead><tr><th scope=\"col\" style=", "<td style=", "href=\"\(url)#one\""] {
+            #expect(layout.html.markup.includes(part))
+        }
+    }
+
     @Test func refusedSignInIsTriedRarelyButForEver() {
         var (pause, attempts) = (SignInPause(credentials: []), [Int]())
         for minute in 0..<120 where pause.refusal(at: start + .seconds(minute * 60)) == nil {
