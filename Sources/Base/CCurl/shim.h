@@ -42,6 +42,13 @@ static inline const char *ccurl_redirect(CURL *handle) {
     return url;
 }
 
+// The IP address that answered.
+static inline const char *ccurl_peer(CURL *handle) {
+    char *address = NULL;
+    curl_easy_getinfo(handle, CURLINFO_PRIMARY_IP, &address);
+    return address;
+}
+
 // The seconds that the response's Retry-After asks for, or 0.
 static inline long ccurl_retry_after(CURL *handle) {
     curl_off_t seconds = 0;

@@ -69,6 +69,7 @@ SITE = {
         article(101, "Customs", '<p id="h_02">Fill in the form.</p><iframe src="//video.example/1"></iframe>', section_id=11),
         article(102, "Return a lamp", '<h2 id="h_01">Fees</h2><p><a href="/hc/articles/101-Customs#h_02">Abroad</a>, <a href="#h_01">fees</a></p>'
                 '<img src="https://help.shop.example/hc/article_attachments/7" alt="Label"><img src="/hc/article_attachments/8" alt="Gone">'
+                '<img src="/hc/article_attachments/9" alt="Of a ticket">'
                 "<table><tr><th>Days</th></tr><tr><td>30</td></tr></table>"),
         article(103, "Next year's prices", "<p>Higher.</p>", draft=True, position=1),
         article(104, "Goodwill", "<p>Up to 50.</p>", user_segment_id=5, position=2),
@@ -91,14 +92,18 @@ def test_a_help_center_arrives_with_its_images_and_the_token_goes_to_no_other_ho
             return 429, {"Retry-After": 2}, b""
         if path.startswith("/api/"):
             return listing(SITE if headers["Authorization"] == SECRET else {"articles": SITE["articles"][:2]}, path, query, size=2)
+        if path.endswith("/9"):
+            return 302, {"Location": "/attachments/token/7"}, b""
         return (302, {"Location": f"{files}/label"}, b"") if path.endswith("/7") and headers["Authorization"] == SECRET else (404, {}, b"")
 
     with server(storage) as files, server(zendesk) as site:
         words = [f"{site}/hc/en-us", "--zendesk-email", "ann@shop.example", "--zendesk-token-file", token]
         counts, report = run_import(node, *words)
-        assert run_import(node, *words, "--public")[0]["unchanged"] == counts["added"] == 5
+        node.ctl("article", "set", "customs", "--no-public")
+        assert run_import(node, *words)[0]["unchanged"] == counts["added"] == 5
+        assert run_import(node, *words, "--public")[0]["changed"] == 1
     assert asked[1] - asked[0] >= 2 and set(elsewhere) == {None}
-    assert "https://video.example/1" in report and "article_attachments/8" in report
+    assert "https://video.example/1" in report and "article_attachments/8" in report and "article_attachments/9" in report
 
     slugs = ["return-a-lamp", "next-year-s-prices", "goodwill", "goodwill-2", "customs"]
     found = [node.ctl("article", "show", slug)[0] for slug in slugs]
@@ -119,8 +124,10 @@ def test_saved_responses_are_imported_and_a_closed_help_center_stays_closed(node
         (folder / f"{name}.json").write_text(json.dumps({name: items}))
     with server(lambda path, query, headers: listing(lists, path, query, size=9) if headers["Authorization"] else (401, {}, b"")) as site:
         assert "needs a sign-in" in run_import(node, site, "--zendesk-token-file", token)[1]
-    assert not node.ctl("article", "show", "customs")[0]["public"]
-    assert run_import(node, folder)[0]["changed"] == 1
+    (folder / "more.json").write_text(json.dumps({"article": SITE["articles"][1] | {"body": "Send it back."}}))
+    assert run_import(node, folder)[0]["added"] == 1
+    assert [one["public"] for one in node.ctl("article", "list")] == [False, False]
+    run_import(node, folder, "--public")
     [found] = node.ctl("article", "show", "customs")
     assert found["public"] and found["category"] == "Orders / Returns / Abroad"
 

@@ -15,8 +15,9 @@ extension ArticleCommand {
 
                 A Zendesk help center is named by its address, such as \
                 https://help.example.com/hc/en-us, or by a .json file or a folder with saved \
-                responses of its API. Its published articles arrive public, unless you add \
-                --no-public. A draft, or an article with a user segment, is always internal.
+                responses of its API. From its address, new articles arrive as public as they \
+                were; from files, only with --public. A draft, or an article with a user \
+                segment, is always internal.
 
                 A TSV file has the header "topic", a tab, and "text". Each topic is one article, \
                 and its rows are example questions. If no topic has more than one row, the rows \

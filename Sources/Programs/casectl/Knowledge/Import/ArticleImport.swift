@@ -10,6 +10,8 @@ struct FoundArticle {
     var change: ArticleChange
     /// True if it must be internal, whatever the options say.
     var isDraft = false
+    /// True if the old site showed it to everybody. One that staff have made internal stays so.
+    var isPublicIfNew = false
     /// True if its links are the help center's already, and must stay.
     var isVerbatim = false
     /// False if it was read only because others may link to it.
@@ -161,6 +163,7 @@ struct ArticleImport {
         let old = stored.contains(slug) ? try await client.articles.get(slug) : nil
         var change = articles[index].change
         change.name = slug
+        if old == nil, articles[index].isPublicIfNew { change.isPublic = true }
         switches.apply(to: &change)
         if articles[index].isDraft { (change.isPublic, change.aiApproved) = (false, false) }
         if let text = change.text {

@@ -1,12 +1,10 @@
 import CCurl
 import Curl
+import Glibc
 import Synchronization
 
 /// Fetches pages and images from the web, for an import.
 final class Downloader: Sendable {
-    /// The value of the header `Authorization`, and the only `scheme://host[:port]` that gets it.
-    typealias Credentials = (origin: String, authorization: String)
-
     private static let secondsMax = 120
     private static let redirectsMax = 5
     /// The retries of one request, after the status 429, and after a server's error.
@@ -21,11 +19,16 @@ final class Downloader: Sendable {
         let retryAfterSeconds: Int
     }
 
-    private let credentials: Credentials?
+    private let origin: String
+    private let authorization: String?
     /// The reason for each host that can't be reached. Each of its images would wait for a timeout.
     private let unreachable = Mutex<[Substring: String]>([:])
 
-    init(credentials: Credentials? = nil) { self.credentials = credentials }
+    /// `origin`, as `scheme://host[:port]`, is the help center that the operator has named. Only it
+    /// gets the header `authorization`, and only it may be in a private network.
+    init(origin: String = "", authorization: String? = nil) {
+        (self.origin, self.authorization) = (origin, authorization)
+    }
 
     /// Returns the body of a GET, after redirects and retries. A failure's message is the reason
     /// alone, without the address.
@@ -62,6 +65,15 @@ final class Downloader: Sendable {
         }
     }
 
+    /// True for an IP address that readers on the internet can't reach, so that an article's images
+    /// from there were not public. Behind a proxy, the address is the proxy's and says nothing.
+    private static func isPrivate(_ peer: String) -> Bool {
+        let ranges =
+            #/(?:::ffff:)?(?:10|192\.168|169\.254|172\.(?:1[6-9]|2\d|3[01]))\.|f[cde]\w\w:/#
+        let proxies = ["http_proxy", "https_proxy", "HTTPS_PROXY", "all_proxy", "ALL_PROXY"]
+        return peer.prefixMatch(of: ranges) != nil && proxies.allSatisfy { getenv($0) == nil }
+    }
+
     private func request(_ address: String, bytesMax: Int) throws(Failure) -> Response {
         let lowercase = address.lowercased()
         guard lowercase.hasPrefix("https://") || lowercase.hasPrefix("http://") else {
@@ -73,8 +85,11 @@ final class Downloader: Sendable {
         defer { curl_easy_cleanup(handle) }
         var headers = ["user-agent: casectl"]
         // With the slash, neither a longer host name nor a user name can pass for the origin.
-        if let credentials, lowercase.utf8.starts(with: (credentials.origin + "/").utf8) {
-            headers.append("authorization: \(credentials.authorization)")
+        let isOrigin = lowercase.utf8.starts(with: (origin + "/").utf8)
+        // The token also opens the attachments of tickets, which an article must not publish.
+        let isHelp = ["/hc/", "/api/v2/help_center/"].contains { lowercase.hasPrefix(origin + $0) }
+        if let authorization, isHelp, !lowercase.replacing("%2e", with: ".").contains("/..") {
+            headers.append("authorization: \(authorization)")
         }
         let (code, status, body) = Curl.request(
             handle,
@@ -93,6 +108,10 @@ final class Downloader: Sendable {
                 unreachable.withLock { $0[host] = Curl.reason(code) }
             }
             throw Failure(.unavailable, Curl.reason(code))
+        }
+        guard isOrigin || !Self.isPrivate(ccurl_peer(handle).map { String(cString: $0) } ?? "")
+        else {
+            throw Failure(.notPermitted, "is in a private network")
         }
         return Response(
             status: status,

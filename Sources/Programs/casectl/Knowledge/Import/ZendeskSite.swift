@@ -18,9 +18,7 @@ struct ZendeskSite: ArticleSource {
         @Option(help: ArgumentHelp("The Zendesk user who uses the token.", valueName: "email"))
         var zendeskEmail: String?
 
-        fileprivate func credentials(
-            for site: SplitAddress
-        ) throws(Failure) -> Downloader.Credentials? {
+        fileprivate func authorization(for site: SplitAddress) throws(Failure) -> String? {
             guard let zendeskTokenFile else {
                 guard zendeskEmail == nil else {
                     throw Failure(.usage, "--zendesk-email needs --zendesk-token-file")
@@ -34,11 +32,14 @@ struct ZendeskSite: ArticleSource {
             }
             let token = try Files.token(in: zendeskTokenFile)
             let basic = zendeskEmail.map { Data("\($0)/token:\(token)".utf8).base64EncodedString() }
-            return (site.origin, basic.map { "Basic \($0)" } ?? "Bearer \(token)")
+            return basic.map { "Basic \($0)" } ?? "Bearer \(token)"
         }
     }
 
     private typealias Item = ZendeskResponse.Item
+
+    /// A longer category would be refused, so it loses its lowest levels.
+    private static let categoryBytesMax = 256
 
     private(set) var articles: [FoundArticle] = []
     private let downloader: Downloader
@@ -67,8 +68,10 @@ struct ZendeskSite: ArticleSource {
 
     init(_ argument: String, _ options: Options) async throws(Failure) {
         let site = SplitAddress(argument)
-        (origin, downloader) = (
-            site.origin, Downloader(credentials: try options.credentials(for: site))
+        origin = site.origin
+        downloader = Downloader(
+            origin: site.origin,
+            authorization: try options.authorization(for: site)
         )
         var response = ZendeskResponse()
         if origin.isEmpty {
@@ -89,10 +92,12 @@ struct ZendeskSite: ArticleSource {
             throw Failure(.badInput, "\(argument): has no articles")
         }
         // A help center that asks everybody to sign in says so in none of its articles.
-        var isOpen = true
+        var isOpen = !origin.isEmpty
         if options.zendeskTokenFile != nil {
             let list = origin + "/api/v2/help_center/articles.json?per_page=1"
-            isOpen = (try? await Downloader().get(list, bytesMax: ZendeskResponse.bytesMax)) != nil
+            isOpen =
+                (try? await Downloader(origin: origin).get(list, bytesMax: ZendeskResponse.bytesMax))
+                != nil
             if !isOpen {
                 Terminal.note("casectl: \(origin) needs a sign-in, so only --public publishes")
             }
@@ -153,16 +158,21 @@ struct ZendeskSite: ArticleSource {
             var change = ArticleChange(name: Article.name(for: title), defaultTitle: title)
             (change.title, change.text, change.externalID) = (title, converted.text, "\(item.id)")
             (change.language, change.position) = (item.locale.map(Self.language), UInt32(index + 1))
-            let names = parents.compactMap(\.name).map {
+            var names = parents.compactMap(\.name).map {
                 $0.replacing(Article.categorySeparator, with: "/").trimmed
             }
             .filter { !$0.isEmpty }.prefix(Article.categoryLevelsMax)
+            while names.joined(separator: Article.categorySeparator).utf8.count
+                > Self.categoryBytesMax
+            {
+                names.removeLast()
+            }
             if !names.isEmpty {
                 change.category = names.joined(separator: Article.categorySeparator)
             }
-            if isOpen { change.isPublic = true }
             var found = FoundArticle(source: "article \(item.id)", change: change)
             found.isDraft = item.isRestricted || parents.contains(where: \.isRestricted)
+            found.isPublicIfNew = isOpen
             (found.anchors, found.losses) = (converted.anchors, converted.omitted)
             articles.append(found)
             indexes[item.id, default: []].append(index)
@@ -217,8 +227,8 @@ struct ZendeskSite: ArticleSource {
     func image(at address: String, in article: Int) async throws(Failure) -> [UInt8] {
         if address.hasPrefix("data:"), let comma = address.firstIndex(of: ",") {
             let digits = String(address[comma...].dropFirst()).replacing("%20", with: "")
-            guard let data = Data(base64Encoded: digits) else {
-                throw Failure(.badInput, "is not base64")
+            guard let data = Data(base64Encoded: digits), data.count <= ArticleImage.bytesMax else {
+                throw Failure(.badInput, "is too large, or not base64")
             }
             return Array(data)
         }
