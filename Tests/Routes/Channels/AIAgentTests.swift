@@ -100,6 +100,11 @@ private struct Turn: Equatable {
                 has: "\(fuse.title)\nhttps://desk.example.com/help/fuse\nPull the plug"
             )
             check(email.text, lacks: "Amperage")
+
+            try await node.set("public-url", to: "")
+            _ = try await centre.ask("ben", dark)
+            let linkless = try await outbox.email { $0.recipient.hasPrefix("ben@") }
+            check(linkless.text, lacks: "Pull the plug")
         }
     }
 

@@ -20,6 +20,7 @@ final class HelpCache: Sendable {
 
     private let catalogs = Mutex<HelpCatalog?>(nil)
     private let rendered = Mutex<[String: Rendered]>([:])
+    private let summaries = Mutex<[ArticleKey: String?]>([:])
     private let rendering = KeyedLock()
 
     /// Returns a catalog that is at least as new as `state`.
@@ -46,6 +47,17 @@ final class HelpCache: Sendable {
             all[record.name] = Rendered(key: ArticleKey(record), article: article)
         }
         return article
+    }
+
+    /// Returns `Markdown.summary` of the article's text.
+    func summary(of record: ArticleRecord) -> String? {
+        if let known = summaries.withLock({ $0[ArticleKey(record)] }) { return known }
+        let summary = Markdown.summary(of: record.text)
+        summaries.withLock { all in
+            if all.count >= SystemLimits.articlesMax { all = [:] }
+            all.updateValue(summary, forKey: ArticleKey(record))
+        }
+        return summary
     }
 
     private func known(_ record: ArticleRecord) -> PublicArticle? {

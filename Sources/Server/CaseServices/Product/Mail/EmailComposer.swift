@@ -21,6 +21,8 @@ struct EmailComposer {
     var ownSignature: String
     /// The URL of the case's page (`…/case#…`). Empty if the recipient gets none.
     var link = ""
+    /// Returns `Markdown.summary` of an article. The sender takes it from the node's cache.
+    var summary: @Sendable (ArticleRecord) -> String? = { Markdown.summary(of: $0.text) }
     /// The desk's address, from which the logo loads. Empty if it is not known.
     var logoSite: String
     /// The time from which the days for reopening a resolved case count.
@@ -152,18 +154,20 @@ struct EmailComposer {
     }
 
     /// The articles that an acknowledgement offers, as they are now, and the button that closes the
-    /// case. Without a help center to link to, an article is sent whole, unless it is long or has
-    /// images or tables: such a one always has its first paragraph.
+    /// case. A long article, or one with images or tables, has its first paragraph. Without a help
+    /// center to link to, such a one is left out, and any other is sent whole.
     private var offer: [EmailLayout.Block] {
         let site = settings.publicURL
-        let articles = message.offered.compactMap { state.article($0) }.filter(\.mayBeOffered)
+        let articles = message.offered.compactMap { state.article($0) }.filter {
+            $0.mayBeOffered && (!site.isEmpty || summary($0) == nil)
+        }
         guard !articles.isEmpty else { return [] }
         var blocks: [EmailLayout.Block] = [
             .plain(t("A person will reply to you. Meanwhile, an AI agent suggests:"))
         ]
         for article in articles {
             let url = HelpLink.url(of: article.name, at: site)
-            let text = Markdown.summary(of: article.text) ?? (url == nil ? article.text : "")
+            let text = summary(article) ?? (url == nil ? article.text : "")
             blocks.append(.article(title: article.title, url: url, text: text))
         }
         guard !link.isEmpty else { return blocks }

@@ -222,6 +222,7 @@ final class EmailSender: ShardListener, MailTransport {
         }
         var composer = EmailComposer(outbound, state, now: context.clock.now())
         composer.link = link
+        composer.summary = { [cache = context.helpCache] in cache.summary(of: $0) }
         var mail = composer.email
         guard !mail.sender.address.isEmpty else {
             let reason = Problem.noSender
