@@ -87,6 +87,9 @@ package enum SystemLimits {
     package static let allArticlesBytesMax = 32 << 20
     /// The size from which only those who publish may add to `allArticlesBytesMax`.
     package static let allArticlesOpenBytesMax = 31 << 20
+    /// The size of all earlier versions, which are in every snapshot and backup, from which only those
+    /// who publish may change articles.
+    package static let articleVersionsOpenBytesMax = 256 << 20
     /// The maximum size in bytes of an article's example questions together.
     package static let questionsBytesMax = 32 << 10
     /// The maximum number of an article's example questions.

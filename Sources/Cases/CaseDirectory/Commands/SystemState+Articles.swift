@@ -5,12 +5,15 @@ import Primitives
 package struct ArticleTotals: Sendable, Equatable {
     /// The size of the texts and example questions.
     fileprivate(set) var bytes = 0
+    /// The same for their earlier versions.
+    fileprivate(set) var keptBytes = 0
     package fileprivate(set) var publicCount = 0
     /// The number of articles that the AI agent may offer.
     package fileprivate(set) var offerCount = 0
 
     fileprivate mutating func add(_ article: ArticleRecord, times: Int) {
         bytes += times * article.bytes
+        keptBytes += times * Int(article.keptSizes.reduce(0, +))
         publicCount += article.isPublic ? times : 0
         offerCount += article.mayBeOffered ? times : 0
     }
@@ -65,8 +68,12 @@ extension SystemState {
             (new.version, new.updatedBy, new.updatedAt) = (
                 old.version, old.updatedBy, old.updatedAt
             )
-            new.textVersions = old.textVersions
+            (new.textVersions, new.keptSizes) = (old.textVersions, old.keptSizes)
             guard new.encodedBytes != old.encodedBytes else { return new.name }
+            let keptMax = SystemLimits.articleVersionsOpenBytesMax
+            guard !isAgent || articleTotals.keptBytes < keptMax else {
+                throw .tooLong(field: "articles", limit: UInt32(keptMax))
+            }
             store(.articleVersion(old))
         }
         (new.version, new.updatedBy, new.updatedAt) = ((old?.version ?? 0) + 1, author, meta.now)
@@ -77,6 +84,11 @@ extension SystemState {
         let kept = new.keptVersions
         for version in old?.keptVersions ?? [] where !kept.contains(version) {
             forget(version, of: new.name)
+        }
+        new.keptSizes = []
+        if let old {
+            let sizes = zip(old.keptVersions + [old.version], old.keptSizes + [UInt64(old.bytes)])
+            new.keptSizes = sizes.filter { kept.contains($0.0) }.map { $0.1 }
         }
         store(new.record)
         meta.articlesVersion += 1

@@ -871,6 +871,7 @@ package struct ArticleRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
         internal var category: String
         internal var position: UInt32
         internal var externalID: String
+        internal var keptSizes: [UInt64]
         internal var images: [SHA256Digest]
 
         internal init(
@@ -888,6 +889,7 @@ package struct ArticleRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
             category: String = "",
             position: UInt32 = 0,
             externalID: String = "",
+            keptSizes: [UInt64] = [],
             images: [SHA256Digest] = []
         ) {
             self.name = name
@@ -904,11 +906,13 @@ package struct ArticleRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
             self.category = category
             self.position = position
             self.externalID = externalID
+            self.keptSizes = keptSizes
             self.images = images
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
             writer.repeated(110, self.images)
+            writer.repeated(103, self.keptSizes)
             writer.plain(102, self.externalID)
             writer.plain(101, self.position)
             writer.plain(100, self.category)
@@ -940,6 +944,7 @@ package struct ArticleRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
             self.category = try reader.plain(100)
             self.position = try reader.plain(101)
             self.externalID = try reader.plain(102)
+            self.keptSizes = try reader.repeated(103)
             self.images = try reader.repeated(110)
         }
 
@@ -958,6 +963,7 @@ package struct ArticleRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
             guard left.category.hasSameBytes(as: right.category) else { return false }
             guard left.position == right.position else { return false }
             guard left.externalID.hasSameBytes(as: right.externalID) else { return false }
+            guard left.keptSizes == right.keptSizes else { return false }
             guard left.images == right.images else { return false }
             return true
         }
@@ -1025,6 +1031,11 @@ package struct ArticleRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
         get { box.value.externalID }
         _modify { Box.makeUnique(&box); yield &box.value.externalID }
     }
+    /// The sizes in bytes of the earlier versions that are kept, oldest first. Ignored in a command.
+    package var keptSizes: [UInt64] {
+        get { box.value.keptSizes }
+        _modify { Box.makeUnique(&box); yield &box.value.keptSizes }
+    }
     /// The digests of the images that the text names. Ignored in a command.
     package var images: [SHA256Digest] {
         get { box.value.images }
@@ -1046,9 +1057,10 @@ package struct ArticleRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
         category: String = "",
         position: UInt32 = 0,
         externalID: String = "",
+        keptSizes: [UInt64] = [],
         images: [SHA256Digest] = []
     ) {
-        box = Box(Fields(name: name, title: title, text: text, language: language, isPublic: isPublic, aiApproved: aiApproved, questions: questions, version: version, updatedBy: updatedBy, updatedAt: updatedAt, textVersions: textVersions, category: category, position: position, externalID: externalID, images: images))
+        box = Box(Fields(name: name, title: title, text: text, language: language, isPublic: isPublic, aiApproved: aiApproved, questions: questions, version: version, updatedBy: updatedBy, updatedAt: updatedAt, textVersions: textVersions, category: category, position: position, externalID: externalID, keptSizes: keptSizes, images: images))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }

@@ -148,6 +148,18 @@ import Testing
         cluster.must(more, .remove(.article, "lamp"), .remove(.article, "more"), last)
     }
 
+    @Test mutating func anAgentCannotFillTheStoreWithEarlierVersions() {
+        for number in 10..<35 { cluster.must(put { $0.text = "Text \(number)" }) }
+        #expect(cluster.state.articleTotals.keptBytes == 20 * 7)
+        var large = ArticleRecord(name: "large", title: "Large", version: 2)
+        large.keptSizes = [256 << 20]
+        cluster.state.setArticle(large, isPresent: true)
+        let full = SystemRefusal.tooLong(field: "articles", limit: 256 << 20)
+        #expect(cluster.apply(.put(lamp), by: eva).refusal == full)
+        cluster.must(.remove(.article, "large"))
+        #expect(cluster.apply(.put(lamp), by: eva).refusal == nil)
+    }
+
     @Test mutating func oneAgentCannotTakeTheLastPlaces() {
         let bo = UserID("bo")
         cluster.must(.putUser(.agent("bo")))
