@@ -14,8 +14,18 @@ struct TokenReader {
     private static let linkBytesMax = 256 << 10
 
     /// Registering is not thread-safe, so it happens once.
-    private static let registration: Void = cmark_gfm_core_extensions_ensure_registered()
-    /// While cmark-gfm parses inline markup, it keeps the extensions' characters in a global table.
+    ///
+    /// cmark-gfm enters its extensions' special characters into a global table before it parses inline
+    /// markup, and removes them afterwards. Those of addresses are entered for good instead.
+    private static let registration: Void = {
+        cmark_gfm_core_extensions_ensure_registered()
+        let (parser, autolink) = (cmark_parser_new(0), cmark_find_syntax_extension("autolink"))
+        cmark_parser_attach_syntax_extension(parser, autolink)
+        cmark_manage_extensions_special_characters(parser, 1)
+        cmark_syntax_extension_set_special_inline_chars(autolink, nil)
+        cmark_parser_free(parser)
+    }()
+    /// Guards the entry of `~` in that table. Strike-through can't do without its list of characters.
     private static let finishing = Mutex(())
 
     private let isMessage: Bool
@@ -41,12 +51,14 @@ struct TokenReader {
         registration
         let parser = cmark_parser_new(CMARK_OPT_STRIKETHROUGH_DOUBLE_TILDE)
         defer { cmark_parser_free(parser) }
-        for name in ["autolink", "strikethrough", "table"] {
+        let hasTilde = input.bytes.contains(UInt8(ascii: "~"))
+        for name in ["autolink", "table"] + (hasTilde ? ["strikethrough"] : []) {
             cmark_parser_attach_syntax_extension(parser, cmark_find_syntax_extension(name))
         }
         input.bytes.withUnsafeBytes {
             cmark_parser_feed(parser, $0.bindMemory(to: CChar.self).baseAddress, $0.count)
         }
+        guard hasTilde else { return cmark_parser_finish(parser) }
         var document: Node = nil
         finishing.withLock { _ in document = cmark_parser_finish(parser) }
         return document

@@ -77,6 +77,9 @@ import Testing
                     let results = Set((0..<500).map { _ in html("a ~~b~~ c ~~d~~") })
                     #expect(results == ["<p>a <del>b</del> c <del>d</del></p>"])
                 }
+                group.addTask {
+                    #expect((0..<500).allSatisfy { _ in html("a www.b.se").contains("<a href") })
+                }
             }
         }
     }
