@@ -70,8 +70,12 @@ extension ArticleCommand {
                     address: siteUrl,
                     downloader: fetchImages ? Downloader() : nil
                 )
-                if !SiteFolder.has(site.folder.pages, site.folder.named) {
-                    Terminal.note("The site's pages are those in \(site.folder.pages).")
+                if site.folder.generator != nil
+                    || !SiteFolder.has(site.folder.pages, site.folder.named)
+                {
+                    Terminal.note(
+                        "The site is \(site.folder.root), with its pages in \(site.folder.pages)."
+                    )
                 }
                 return site
             }
@@ -129,7 +133,14 @@ extension ArticleCommand {
                     guard files[path] == nil, let digest = ArticleImage.digest(ofPath: path) else {
                         continue
                     }
-                    let content = try await knowledge.image(at: path)
+                    let content: [UInt8]
+                    do throws(CaseClientError) {
+                        content = try await knowledge.image(at: path)
+                    } catch {
+                        guard error.code == .notFound else { throw error }
+                        Terminal.note("casectl: \(name): the image \(path) is lost")
+                        continue
+                    }
                     let type = ArticleImage.fileType(of: content) ?? "png"
                     let file = "\(ArticleImport.exportFolder)/\(digest).\(type)"
                     try Files.createDirectory("\(folder)/\(ArticleImport.exportFolder)")

@@ -146,7 +146,7 @@ import Testing
             "s/_docs/d.md": "---\npublished: false\n---\n[C](c)",
         ])
         let site = try site("s/_docs")
-        #expect(outline(site) == ["b|b|", "c|c|", "d|d|", "fuses|a|Spare parts"])
+        #expect(outline(site) == ["fuses|a|Spare parts", "b|b|", "c|c|", "d|d|"])
         #expect(site.articles.filter(\.isDraft).map(\.change.name) == ["c", "d"])
         #expect(
             try targets(["/safety.html", "_docs/a.md"], from: "b", site) == ["fuses", "fuses"]
@@ -202,10 +202,12 @@ import Testing
     @Test func nothingOutsideTheSiteIsRead() async throws {
         try write([
             "secret.png": "Secret", "private/secret.md": "Secret", "SUMMARY.md": "",
+            "help/.env": "Secret",
             "help/a.md": "{% include ../private/secret.md %}", "help/bad.md": "---\na: [\n---",
         ])
         for (link, target) in [
             ("b.png", "../secret.png"), ("c.md", "../private/secret.md"), ("d", ".."), ("e", "."),
+            ("g.md", ".env"),
         ] {
             try FileManager.default.createSymbolicLink(
                 atPath: "\(directory.path)/help/\(link)",
@@ -215,7 +217,9 @@ import Testing
         #expect(mkfifo("\(directory.path)/help/f.md", 0o600) == 0)
         let site = try site("help")
         #expect(site.articles.map(\.change.text) == [""])
-        #expect(site.refusals.map { SitePage.stem($0.source) }.sorted() == ["bad", "c", "d", "f"])
+        #expect(
+            site.refusals.map { SitePage.stem($0.source) }.sorted() == ["bad", "c", "d", "f", "g"]
+        )
         for link in [
             "../secret.png", "%2e%2e/secret.png", "b.png", "d/secret.png", "/d/secret.png",
         ] {
@@ -239,7 +243,7 @@ import Testing
                 change: ArticleChange(name: $0, defaultTitle: "", externalID: $1)
             )
         }
-        let stored = [("old", "1"), ("b", "2")].map { slug, id in
+        let stored = [("old", "1"), ("b", "")].map { slug, id in
             Article.with { ($0.slug, $0.externalID) = (slug, id) }
         }
         #expect(

@@ -49,7 +49,7 @@ extension ArticleSource {
 /// Brings a source's articles into the knowledge base: gives them slugs, uploads their images, and
 /// rewrites their links. Each article is complete when it is put, so a run may end at any point.
 struct ArticleImport {
-    /// The numbers of articles, and of uploaded images.
+    /// The numbers of articles, and of new images.
     struct Tally {
         var added = 0, changed = 0, unchanged = 0, refused = 0, incomplete = 0, images = 0
     }
@@ -66,6 +66,8 @@ struct ArticleImport {
     private let slugs: [String]
     private var outlines: [Int: Outline] = [:]
     private var uploaded: Set<String> = []
+    /// The images that stored articles name. They are sent again, which heals one that was lost.
+    private var known: Set<String> = []
     private var tally = Tally()
 
     init(
@@ -81,14 +83,14 @@ struct ArticleImport {
     }
 
     /// Gives each article a slug of its own. One that was imported before, by its external ID, keeps
-    /// its slug, and none takes that of an article with another ID.
+    /// its slug, and one with an ID never replaces another article.
     static func slugs(of articles: [FoundArticle], beside stored: [Article]) -> [String] {
         let byID = Dictionary(grouping: stored.filter { !$0.externalID.isEmpty }, by: \.externalID)
         let ids = Dictionary(stored.map { ($0.slug, $0.externalID) }) { first, _ in first }
         var taken: Set<String> = []
         func take(_ slug: String, for found: FoundArticle) -> String? {
-            let (own, other) = (found.change.externalID ?? "", ids[slug] ?? "")
-            let isFree = own.isEmpty || other.isEmpty || own == other || found.isVerbatim
+            let own = found.change.externalID
+            let isFree = own == nil || ids[slug] == nil || ids[slug] == own || found.isVerbatim
             return isFree && taken.insert(slug).inserted ? slug : nil
         }
         var slugs = articles.map { found -> String? in
@@ -100,14 +102,13 @@ struct ArticleImport {
         for (index, found) in articles.enumerated() where slugs[index] == nil {
             slugs[index] = take(found.change.name, for: found)
         }
+        var numbers: [String: Int] = [:]
         return zip(slugs, articles).map { slug, found in
-            var (slug, number) = (slug, 1)
+            var slug = slug
             while slug == nil {
-                number += 1
-                slug = take(
-                    "\(found.change.name.prefix(Article.nameBytesMax - 8))-\(number)",
-                    for: found
-                )
+                let stem = String(found.change.name.prefix(Article.nameBytesMax - 8))
+                numbers[stem, default: 1] += 1
+                slug = take("\(stem)-\(numbers[stem, default: 1])", for: found)
             }
             return slug ?? ""
         }
@@ -167,7 +168,7 @@ struct ArticleImport {
         switches.apply(to: &change)
         if articles[index].isDraft { (change.isPublic, change.aiApproved) = (false, false) }
         if let text = change.text {
-            uploaded.formUnion(ArticleImage.digests(in: old?.text ?? "").map(ArticleImage.path))
+            known.formUnion(ArticleImage.digests(in: old?.text ?? "").map(ArticleImage.path))
             change.text = try await rewritten(text, of: index, losses: &losses)
         }
         if let old, change.publishesOtherWords(of: old) {
@@ -217,7 +218,7 @@ struct ArticleImport {
                     if !uploaded.contains(path) {
                         if !isDryRun { _ = try await client.articles.addImage(content) }
                         uploaded.insert(path)
-                        tally.images += 1
+                        if !known.contains(path) { tally.images += 1 }
                     }
                     new[destination] = path
                     continue

@@ -7,6 +7,7 @@ struct MarkdownSite: ArticleSource {
     private static let redirectsMax = 8
     /// All texts are held in memory. A site may have many more than are imported from it.
     private static let filesMax = 20_000
+    private static let bytesMax = 256 << 20
 
     private(set) var articles: [FoundArticle] = []
     private(set) var refusals: [(source: String, reason: String)] = []
@@ -56,10 +57,15 @@ struct MarkdownSite: ArticleSource {
             throw Failure(.badInput, "\(path): has more than \(Self.filesMax) Markdown files")
         }
         var sections: [SitePage] = []
+        var bytes = 0
         for file in files {
+            guard bytes <= Self.bytesMax else {
+                throw Failure(.badInput, "\(path): has more than \(Self.bytesMax) bytes of text")
+            }
             do {
                 var page = try SitePage(file, in: folder, source: shown(file))
                 page.article.isNamed = SiteFolder.has(folder.named, file)
+                bytes += page.article.change.text?.utf8.count ?? 0
                 if page.isIndex { sections.append(page) }
                 let isEmpty = page.article.change.text?.trimmed.isEmpty != false
                 let isPartial =
@@ -79,8 +85,7 @@ struct MarkdownSite: ArticleSource {
             throw Failure(.notFound, "\(path): has no .md file")
         }
         indexAddresses()
-        arrange(sections: sections)
-        followLinks()
+        arrange(sections: sections, links: followLinks())
         articles = pages.map(\.article)
         for found in articles where found.isNamed && !found.isDraft {
             let levels = found.change.category?.split(separator: Article.categorySeparator) ?? []
@@ -178,9 +183,10 @@ struct MarkdownSite: ArticleSource {
     }
 
     /// Publishes the unlisted pages that published ones link to. Gives a link whose words are only a
-    /// file's name the title of its page, as GitBook does.
-    private mutating func followLinks() {
-        guard folder.generator != nil || pages.contains(where: \.isUnlisted) else { return }
+    /// file's name the title of its page, as GitBook does. Returns the number of links to each page.
+    private mutating func followLinks() -> [Int] {
+        var counts = pages.map { _ in 0 }
+        guard folder.generator != nil || pages.contains(where: \.isUnlisted) else { return counts }
         var open = Array(pages.indices.filter { !pages[$0].article.isDraft })
         while let index = open.popLast() {
             var text = pages[index].article.change.text ?? ""
@@ -189,6 +195,7 @@ struct MarkdownSite: ArticleSource {
             ) {
                 let path = String(address.prefix { $0 != "#" })
                 guard !path.isEmpty, let other = page(at: path, on: pages[index]) else { continue }
+                counts[other] += 1
                 if pages[other].isUnlisted, pages[other].article.isDraft {
                     pages[other].article.isDraft = false
                     open.append(other)
@@ -202,6 +209,7 @@ struct MarkdownSite: ArticleSource {
             }
             pages[index].article.change.text = text
         }
+        return counts
     }
 
     func target(of link: String, in article: Int) -> LinkTarget {
@@ -258,8 +266,8 @@ struct MarkdownSite: ArticleSource {
     // MARK: Categories and order
 
     /// Takes each page's category from its front matter, the navigation or its folders, and numbers
-    /// the pages if the site orders any.
-    private mutating func arrange(sections: [SitePage]) {
+    /// the pages, unless they are a plain folder that orders none.
+    private mutating func arrange(sections: [SitePage], links: [Int]) {
         var listed: [Int: (place: Int, groups: [String])] = [:]
         for (place, entry) in SiteNavigation.entries(of: folder).enumerated() {
             guard !entry.address.isEmpty, let index = page(at: entry.address, on: nil) else {
@@ -342,7 +350,24 @@ struct MarkdownSite: ArticleSource {
             let place = Rank(order: listed[index].map { Double($0.place) } ?? .infinity, name: "")
             ranks.append((index, [place] + orders))
         }
-        guard isOrdered else { return }
+        guard isOrdered || folder.generator != nil else { return }
+        if !isOrdered {
+            // The largest category comes first, and in each the page to which most others link.
+            let sizes = Dictionary(grouping: pages, by: \.article.change.category).mapValues(
+                \.count
+            )
+            ranks = ranks.map { index, _ in
+                let category = pages[index].article.change.category
+                let size = category == nil ? 0 : sizes[category] ?? 0
+                return (
+                    index,
+                    [
+                        Rank(order: -Double(size), name: category ?? ""),
+                        Rank(order: -Double(links[index]), name: pages[index].file),
+                    ]
+                )
+            }
+        }
         // One file of no site has nothing to be ordered with, and keeps its number.
         if pages.count == 1, let order = pages[0].settings.order, !ranks.isEmpty {
             return pages[0].article.change.position = UInt32(exactly: order)

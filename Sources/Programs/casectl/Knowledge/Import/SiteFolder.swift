@@ -9,8 +9,9 @@ struct SiteFolder {
     private static let generators: [(file: String, pages: [String], kind: Generator)] = [
         ("docusaurus.config.", ["docs"], .docusaurus), ("mkdocs.y", ["docs", "doc", ""], .other),
         ("zensical.toml", ["docs"], .other), ("nanoc.yaml", ["content"], .other),
-        ("hugo.", ["content"], .other), ("config.", ["content"], .other),
-        ("archetypes", ["content"], .other), ("astro.config.", ["src/content/docs"], .other),
+        ("hugo.", ["content"], .other), ("config.toml", ["content"], .other),
+        ("config.y", ["content"], .other), ("archetypes", ["content"], .other),
+        ("astro.config.", ["src/content/docs"], .other),
         ("book.toml", ["src"], .other), ("_config.y", [""], .jekyll),
         (".gitbook", [""], .gitBook), ("SUMMARY.md", [""], .gitBook),
         (".vitepress", ["src", ""], .other), (".vuepress", [""], .other),
@@ -170,6 +171,11 @@ struct SiteFolder {
         guard let real = Self.real(path) else { throw Failure(.notFound, "no such file") }
         guard real == named || [root, staticFolder ?? root].contains(where: { Self.has($0, real) })
         else { throw Failure(.notPermitted, "lies outside the site") }
+        // A link named `faq.md` must not publish `.git/config` or `.env`.
+        guard
+            real.split(whereSeparator: "./".contains).last
+                == path.split(whereSeparator: "./".contains).last
+        else { throw Failure(.notPermitted, "is a link to another kind of file") }
         var status = stat()
         guard stat(real, &status) == 0, status.st_mode & S_IFMT == S_IFREG else {
             throw Failure(.badInput, "is no ordinary file")

@@ -1,3 +1,5 @@
+import Primitives
+
 /// An HTML tag, an MDX component, a Liquid tag or a Hugo shortcode. Generators write the same few
 /// things in these four ways, so one table says what each name means.
 struct SiteMark {
@@ -259,13 +261,6 @@ extension StringProtocol {
     }
 
     var percentDecoded: String {
-        var (rest, bytes) = (Array(utf8)[...], [UInt8]())
-        while let byte = rest.popFirst() {
-            let digits = byte == 37 ? String(decoding: rest.prefix(2), as: UTF8.self) : ""
-            let value = digits.count == 2 ? UInt8(digits, radix: 16) : nil
-            bytes.append(value ?? byte)
-            if value != nil { rest = rest.dropFirst(2) }
-        }
-        return String(decoding: bytes, as: UTF8.self)
+        String(decoding: Hex.percentDecoded(Array(utf8)[...]), as: UTF8.self)
     }
 }
