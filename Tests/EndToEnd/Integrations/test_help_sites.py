@@ -1,4 +1,4 @@
-"""`casectl article import` of real sites in Markdown. Another parser reads each file, and the served page must have what it finds."""
+"""`casectl article import` of sites in Markdown. Another parser reads each file of a real one, and the served page must have what it finds."""
 
 import collections
 import hashlib
@@ -12,12 +12,21 @@ import pytest
 import yaml
 from markdown_it import MarkdownIt
 
-from articles import get, run_import
+from articles import get, run_import, server
 
 # The folders of the pages and of the images, and the address before a page's name.
 SITES = {"dnsimple": ("content/articles", "content", "https://support.dnsimple.com/articles/"), "plausible": ("docs", "static", "https://plausible.io/docs/")}
 MARKS = r"(?m)^import .* from .*|^ *:::+\w*|\{#[^}]*\}|\[![A-Z]+\]|^#+ Table of [cC]ontents.*|^\* TOC\n\{:toc\}|<hr / >"
 LEFT_OVER = r"<!--|\{:|\{#|:::|\[![A-Z]|<%|useBaseUrl|</\w+>|<img|\]\(|\|\s*---"
+
+
+def test_images_of_other_sites_are_fetched_only_on_request(node):
+    asked = []
+    with server(lambda path, *_: asked.append(path) or (200, {}, b"GIF89a")) as elsewhere:
+        (file := node.work / "a.md").write_text(f"![A]({elsewhere}/a.gif) [B](https://old.example/help/a/)")
+        assert "--fetch-images" in run_import(node, file)[1] and not asked
+        assert run_import(node, file, "--fetch-images", "--site-url", "https://old.example/help")[1] == ""
+    assert node.ctl("article", "show", "a")[0]["text"] == f"![A](/help/images/{hashlib.sha256(b'GIF89a').hexdigest()}) [B](/help/a)"
 
 
 def words_of(markup):

@@ -2,20 +2,16 @@
 
 import base64
 import collections
-import contextlib
 import html
-import http.server
 import json
 import os
 import pathlib
 import re
-import threading
 import time
-import urllib.parse
 
 import pytest
 
-from articles import get, run_import
+from articles import get, run_import, server
 from stage import PIXEL
 
 SECRET = "Basic " + base64.b64encode(b"ann@shop.example/token:s3cret").decode()
@@ -23,30 +19,6 @@ SECRET = "Basic " + base64.b64encode(b"ann@shop.example/token:s3cret").decode()
 
 def image(path):
     return base64.b64decode(PIXEL) + path.encode()
-
-
-@contextlib.contextmanager
-def server(answer):
-    """`answer(path, query, headers)` returns a status, headers and a body."""
-    class Handler(http.server.BaseHTTPRequestHandler):
-        def do_GET(self):
-            address = urllib.parse.urlsplit(self.path)
-            status, headers, body = answer(address.path, dict(urllib.parse.parse_qsl(address.query)), self.headers)
-            self.send_response(status)
-            for name, value in {**headers, "Content-Length": len(body)}.items():
-                self.send_header(name, value)
-            self.end_headers()
-            self.wfile.write(body)
-
-        def log_message(self, *_):
-            pass
-
-    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler) as running:
-        threading.Thread(target=running.serve_forever, args=[0.01]).start()
-        try:
-            yield f"http://127.0.0.1:{running.server_port}"
-        finally:
-            running.shutdown()
 
 
 def listing(lists, path, query, size):

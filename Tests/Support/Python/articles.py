@@ -1,10 +1,38 @@
-"""Imports articles, and reads the help center as a visitor."""
+"""Serves an old site, imports articles, and reads the help center as a visitor."""
 
+import contextlib
+import http.server
 import json
 import subprocess
+import threading
 import time
 import urllib.error
+import urllib.parse
 import urllib.request
+
+
+@contextlib.contextmanager
+def server(answer):
+    """`answer(path, query, headers)` returns a status, headers and a body."""
+    class Handler(http.server.BaseHTTPRequestHandler):
+        def do_GET(self):
+            address = urllib.parse.urlsplit(self.path)
+            status, headers, body = answer(address.path, dict(urllib.parse.parse_qsl(address.query)), self.headers)
+            self.send_response(status)
+            for name, value in {**headers, "Content-Length": len(body)}.items():
+                self.send_header(name, value)
+            self.end_headers()
+            self.wfile.write(body)
+
+        def log_message(self, *_):
+            pass
+
+    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler) as running:
+        threading.Thread(target=running.serve_forever, args=[0.01]).start()
+        try:
+            yield f"http://127.0.0.1:{running.server_port}"
+        finally:
+            running.shutdown()
 
 
 def run_import(node, *words):
