@@ -25,7 +25,7 @@ extension RefusedAction {
         case .outdated: t("the case has changed since")
         case .noAddress: t("there is no address, or email is not set up")
         case .emailLimit: t("the hourly limit of automatic emails is reached")
-        case .sender: t("the sender is unverified or automated")
+        case .sender: t("the sender is unverified, automated or in a live chat")
         case .alreadySent: t("the customer has just had a reminder or the same email")
         case .restored: t("it may have been sent before the restore")
         case .thirdParty: t("the case waits for a third party")

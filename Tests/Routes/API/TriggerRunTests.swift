@@ -251,9 +251,9 @@ import Testing
         }
     }
 
-    @Test func anUndeclaredAutoResponderEndsAtTheHourlyLimitAndTheCaseSaysSo() async throws {
+    @Test func aTextLeavesOnceUntilAnAgentWritesAndTheHourlyLimitHolds() async throws {
         try await withOutbox { centre, node, outbox in
-            try await node.set("automatic-emails", to: "3")
+            try await node.set("automatic-emails", to: "2")
             try await add("Thanks", centre) {
                 ($0.when, $0.savedReply) = (.customerReplied, "nudge")
             }
@@ -263,12 +263,87 @@ import Testing
                 key: "ann"
             )
             for count in 1...4 {
+                if count == 3 { check(try await centre.get(id)["first_response_at"], is: .null) }
+                if count > 2 { try await centre.execute(id, ["reply": ["text": "We see."]]) }
                 try await answer("ann", "I am away.", centre)
                 try await expect(Array(repeating: "Thanks", count: count), on: id, centre)
             }
-            check(try await refusals(id, centre), is: ["email_limit"])
-            try await until("three emails") { () -> Bool in try nudges(outbox).count == 3 }
-            check(try await centre.get(id).pick("status", "first_response_at"), is: ["new", .null])
+            check(try await refusals(id, centre), is: ["already_sent", "email_limit"])
+            try await until("two emails") { () -> Bool in try nudges(outbox).count == 2 }
+        }
+    }
+
+    @Test func aLiveChatsLinesRunATriggerOnceAndSendNoEmail() async throws {
+        try await withOutbox { centre, node, _ in
+            try await add("Thanks", centre) {
+                ($0.when, $0.savedReply, $0.note) = (.customerReplied, "nudge", "Wrote")
+            }
+            let chat = try await node.beginChat("My lamp is dark", ["email": "ann@kund.example"])
+            for line in 1...3 { try await node.ctl("chat send 'Line \(line)'", as: chat.visitor) }
+            try await catchUp(centre)
+            check(try await runs(chat.id, centre), is: ["Thanks"])
+            check(try await refusals(chat.id, centre), is: ["sender"])
+        }
+    }
+
+    @Test func aWaitsEmailOutlastsTheHourlyLimitAndReachesNobodyTwiceOrInAnothersPlace()
+        async throws
+    {
+        try await withOutbox { centre, node, outbox in
+            func remind(includingDue: Bool) async throws {
+                try await add("Nudge", centre) {
+                    ($0.when, $0.hours, $0.statuses) = (.timeInStatus, 1, [.pending])
+                    ($0.savedReply, $0.includeDue) = ("nudge", includingDue)
+                }
+            }
+            try await node.set("automatic-emails", to: "1")
+            try await remind(includingDue: false)
+            let ids = [
+                try await centre.create(), try await centre.create(), try await centre.create(),
+            ]
+            for id in ids {
+                try await centre.execute(id, ["request_info": ["text": "Which lamp?"]])
+                try await until("the question is delivered") { () -> Bool in
+                    try await centre.get(id)["next_timer_at"] != .null
+                }
+            }
+            try await centre.execute(ids[2], ["update": ["requester_email": "ben@kund.example"]])
+            for count in 1...2 {
+                node.advance(by: .minutes(65))
+                try await until("\(count) emails") { () -> Bool in try nudges(outbox).count == count
+                }
+            }
+            try await centre.sam.triggers.remove("Nudge")
+            try await remind(includingDue: true)
+            for id in ids { try await expect(["Nudge", "Nudge"], on: id, centre) }
+            check(try await refusals(ids[0], centre), is: ["already_sent"])
+            check(try await refusals(ids[2], centre), is: ["outdated", "outdated"])
+        }
+    }
+
+    @Test func aWaitInAQueueCountsFromTheMoveThere() async throws {
+        try await withCentre(shards: 1) { centre, node in
+            try await node.ctl("queue add second --team default")
+            try await add("Move", centre) {
+                ($0.when, $0.hours, $0.statuses) = (.timeInStatus, 2, [.new])
+                ($0.queues, $0.queue) = (["default"], "second")
+            }
+            try await add("There", centre) {
+                ($0.when, $0.hours, $0.statuses) = (.timeInStatus, 2, [.new])
+                ($0.queues, $0.note) = (["second"], "Still here")
+            }
+            try await add("Later", centre) {
+                ($0.when, $0.hours, $0.statuses, $0.note) = (
+                    .timeInStatus, 3, [.new], "Three hours"
+                )
+            }
+            let id = try await centre.create()
+            var expected: [String] = []
+            for (minutes, name) in [(121, "Move"), (61, "Later"), (61, "There")] {
+                node.advance(by: .minutes(minutes))
+                expected.append(name)
+                try await expect(expected, on: id, centre)
+            }
         }
     }
 

@@ -92,7 +92,7 @@ import Testing
             let erased = try await own.data(of: "case.erased", hidden)
             check(
                 erased.members.filter { $0.value != .null }.keys.sorted(),
-                is: ["case_id", "entries", "number", "truncated", "types", "version"]
+                is: ["case_id", "entries", "number", "triggers", "truncated", "types", "version"]
             )
         }
     }

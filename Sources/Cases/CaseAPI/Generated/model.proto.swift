@@ -524,7 +524,7 @@ public enum TriggerRefusal: UInt8, ProtoEnumeration {
     case noAddress = 6
     /// The hourly limit of automatic emails is reached.
     case emailLimit = 7
-    /// The sender is unverified, or takes no automatic replies.
+    /// The sender is unverified, takes no automatic replies, or is in a live chat.
     case sender = 8
     /// The customer has just had the queue's reminder, or the same email.
     case alreadySent = 9

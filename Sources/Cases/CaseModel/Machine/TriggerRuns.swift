@@ -195,6 +195,8 @@ private struct TriggerStep {
         if !order.run.waits.isEmpty, let sent = record.noReply?.remindedAt, at < sent + .days(1) {
             return order.holdEmail(.alreadySent)
         }
+        // A wait's email takes the place of that reminder.
+        if !order.run.waits.isEmpty { record.noReply?.isReminded = true }
         var message = CaseMessage(text: order.email.filling(record.number) ?? order.email)
         ReplyChannel.email(mail, to: address, copies: [])
             .send(&message, of: record.id, entry: record.entryCount + 1, at: at)

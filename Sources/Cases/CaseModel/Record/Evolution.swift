@@ -285,9 +285,6 @@ extension CaseRecord {
         } else if action == .remind {
             noReply?.isReminded = true
             noReply?.remindedAt = at
-        } else if action == .runTriggers {
-            // The trigger's email takes the place of the queue's reminder.
-            noReply?.isReminded = true
         }
         guard role.isStaff || action == .noReply, message.chat == nil else { return }
         if message.interaction?.sentTo.isEmpty ?? true {

@@ -88,18 +88,22 @@ import Testing
             addTags: ["a"],
             priority: .low
         )
+        order.removeTags = ["later"]
         first.dropOutdated(from: &order)
+        #expect(order.removeTags.isEmpty)
         #expect(order.priority == nil && order.addTags == ["a"], "the agent's later choice stays")
-        #expect(order.run.refused == [RefusedAction(action: "priority", reason: .outdated)])
+        #expect(order.run.refused.first == RefusedAction(action: "priority", reason: .outdated))
     }
 
-    @Test func aBacklogSendsNoEmailTwiceOrAfterAnAgentsReply() {
+    @Test func aBacklogSendsNoEmailThatTheConversationHasOvertaken() {
         func obstacle(_ changes: [(Role, [CaseEvent])]) -> TriggerRefusal? {
-            cause(changes, of: record)?.obstacle(toEmail: "We are closed.", on: record)
+            cause(changes, of: record)?.obstacleToEmail(on: record)
         }
         let asks: (Role, [CaseEvent]) = (.requester, [reply()])
         #expect(obstacle([asks, asks]) == nil)
-        #expect(obstacle([asks, (.system, [run, reply("We are closed.")])]) == .alreadySent)
+        let exchange = CaseEvent.fieldChanged(name: FieldName.requester, from: "ann", to: "ben")
+        #expect(obstacle([asks, (.agent, [exchange])]) == .outdated)
+        #expect(obstacle(Array(repeating: asks, count: 21)) == .outdated)
         #expect(obstacle([asks, (.agent, [reply()])]) == .outdated)
         #expect(obstacle([(.agent, [reply()]), asks]) == .outdated)
         #expect(obstacle([(.requester, [reply("From a list", "automatic-answer")])]) == .sender)

@@ -28,7 +28,7 @@ import Testing
 
     @Test func aFailureHoldsOnlyItsShardWithGrowingPauses() throws {
         var saved = WebhookProgress(incarnation: 1, positions: [4, 0])
-        var (schedule, now) = (WebhookSchedule(saved), ContinuousClock.now)
+        var (schedule, now) = (FeedSchedule(saved), ContinuousClock.now)
         var steps = schedule.begin(saved: saved, now: now)
         let other = steps.removeLast()
         for (attempt, seconds) in zip(UInt32(1)..., [1, 2, 4, 8, 16, 32, 60, 60]) {
@@ -57,14 +57,14 @@ import Testing
 
     /// Ends the schedule's one step with a third refusal of the next event, and a probe.
     private func refuse(
-        _ schedule: inout WebhookSchedule,
+        _ schedule: inout FeedSchedule,
         _ saved: WebhookProgress,
         through: UInt64,
         other: WebhookDelivery?,
         now: ContinuousClock.Instant
     ) throws {
         let step = try #require(schedule.begin(saved: saved, now: now).first)
-        let probe = WebhookSchedule.Probe(subject: "ann", through: through, delivery: other)
+        let probe = FeedSchedule.Probe(subject: "ann", through: through, delivery: other)
         let (position, delivery) = (step.after + 1, refused(at: step.after + 1))
         schedule.end(
             step,
@@ -85,7 +85,7 @@ import Testing
 
     @Test func aSetAsideEventIsInEveryReportUntilOneIsSaved() throws {
         let saved = WebhookProgress(incarnation: 1, positions: [0])
-        var schedule = WebhookSchedule(saved)
+        var schedule = FeedSchedule(saved)
         try refuse(&schedule, saved, through: 3, other: WebhookDelivery(status: 200), now: .now)
         let (lost, next) = (schedule.report(saved: saved), schedule.report(saved: saved))
         let report = try #require(next)
@@ -94,7 +94,7 @@ import Testing
         #expect(schedule.report(saved: report) == nil)
 
         // A new coordinator goes on with the same case's event, and knows that the other one is sent.
-        var successor = WebhookSchedule(report)
+        var successor = FeedSchedule(report)
         let overtake = WebhookOvertake(shard: 0, subject: "ann", through: 3)
         let steps = successor.begin(saved: report, now: .now)
         #expect(steps == [.init(shard: 0, after: 1, overtake: overtake)])
@@ -102,7 +102,7 @@ import Testing
 
     @Test func nothingIsSetAsideWhileTheReceiverRefusesOthersToo() throws {
         let (saved, now) = (WebhookProgress(incarnation: 1, positions: [0]), ContinuousClock.now)
-        var schedule = WebhookSchedule(saved)
+        var schedule = FeedSchedule(saved)
         try refuse(&schedule, saved, through: 3, other: refused(at: 3), now: now)
         let report = schedule.report(saved: saved)
         #expect(report?.positions == [0] && report?.setAside == [])
@@ -113,7 +113,7 @@ import Testing
 
     @Test func aNewChangeEndsThePauseOfARefusedEventThatIsAlone() throws {
         let (saved, now) = (WebhookProgress(incarnation: 1, positions: [0]), ContinuousClock.now)
-        var schedule = WebhookSchedule(saved)
+        var schedule = FeedSchedule(saved)
         try refuse(&schedule, saved, through: 1, other: nil, now: now)
         schedule.reread()
         #expect(schedule.begin(saved: saved, now: now + .seconds(2)) == [])
@@ -125,7 +125,7 @@ import Testing
     @Test func theShardWaitsOnceAHundredEventsAreSetAside() throws {
         var saved = WebhookProgress(incarnation: 1, positions: [99])
         saved.setAside = (1...99).map { refused(at: $0) }
-        var (schedule, now) = (WebhookSchedule(saved), ContinuousClock.now)
+        var (schedule, now) = (FeedSchedule(saved), ContinuousClock.now)
         let taken = WebhookDelivery(status: 200)
         try refuse(&schedule, saved, through: 102, other: taken, now: now)
         // Another shard's probe may fill the list while this one is under way.
@@ -138,7 +138,7 @@ import Testing
 
     @Test func busyShardsDoNotStarveTheOthers() {
         let saved = WebhookProgress(positions: Array(repeating: 0, count: 40))
-        var (schedule, served) = (WebhookSchedule(saved), Set<Int>())
+        var (schedule, served) = (FeedSchedule(saved), Set<Int>())
         for _ in 0..<3 {
             let steps = schedule.begin(saved: saved, now: .now)
             #expect(steps.count == WebhookClient.requestsMax)

@@ -38,6 +38,11 @@ struct TriggerCause {
         )
     }
 
+    var isReply: Bool { !event.kinds.isDisjoint(with: [.customerReplied, .agentReplied]) }
+
+    /// True if the case has changed so often since that a run for its present version may never land.
+    var isBusy: Bool { later.count >= 20 }
+
     /// Takes the actions out of a late run that would undo a later decision.
     func dropOutdated(from order: inout TriggerOrder) {
         let decided = Set(
@@ -60,10 +65,16 @@ struct TriggerCause {
         let kept = order.fields.filter { !decided.contains(FieldName.custom($0.name)) }
         if kept.count < order.fields.count { order.refuse("fields", .outdated) }
         order.fields = kept
+        let count = order.addTags.count + order.removeTags.count
+        order.addTags.removeAll { decided.contains("tag " + $0) }
+        order.removeTags.removeAll { decided.contains("tag " + $0) }
+        if order.addTags.count + order.removeTags.count < count {
+            order.refuse("add_tags", .outdated)
+        }
     }
 
-    /// Returns the reason why an email with this text would be out of place now, if there is one.
-    func obstacle(toEmail text: String, on record: CaseRecord) -> TriggerRefusal? {
+    /// Returns the reason why an email would be out of place now, if there is one.
+    func obstacleToEmail(on record: CaseRecord) -> TriggerRefusal? {
         let isFromCustomer = event.kinds.contains(.customerReplied)
         if isFromCustomer, event.events.contains(where: \.takesNoAutomaticEmail) { return .sender }
         // A customer's second message does not outdate the answer to their first.
@@ -71,16 +82,11 @@ struct TriggerCause {
             let kinds = version.triggerKinds ?? []
             return kinds.contains(.agentReplied)
                 || kinds.contains(.customerReplied) && !isFromCustomer
+                || version.events.contains(where: \.changesCustomer)
         }
         let (then, now) = (event.values.status, record.status)
         let hasMovedOn = then.isLive != now.isLive || then == .pending && now != .pending
-        if isOvertaken || hasMovedOn || record.mergedInto != nil { return .outdated }
-        for version in later where version.isTriggerRun {
-            for case .commentAdded(let sent, _) in version.events where sent.text == text {
-                return .alreadySent
-            }
-        }
-        return nil
+        return isOvertaken || hasMovedOn || isBusy || record.mergedInto != nil ? .outdated : nil
     }
 }
 
@@ -136,15 +142,14 @@ extension CaseVersion {
         return kinds.isEmpty ? nil : kinds
     }
 
-    /// The version with no more than a later change needs: a trigger's email alone keeps its text.
+    /// The version with no more than a later change needs.
     fileprivate var outline: CaseVersion {
         var short = self
         short.events = events.compactMap { event -> CaseEvent? in
             switch event {
-            case .commentAdded(let message, let byThirdParty):
-                let text = isTriggerRun ? message.text : ""
-                return .commentAdded(CaseMessage(text: text), byThirdParty: byThirdParty)
-            case .triggered, .rated: return event
+            case .commentAdded(_, let byThirdParty):
+                return .commentAdded(CaseMessage(text: ""), byThirdParty: byThirdParty)
+            case .triggered, .rated, .fieldChanged(FieldName.requester, _, _): return event
             default: return event.changedValue == nil ? nil : event
             }
         }
@@ -166,6 +171,10 @@ extension CaseEvent {
         }
     }
 
+    fileprivate var changesCustomer: Bool {
+        if case .fieldChanged(FieldName.requester, _, _) = self { true } else { false }
+    }
+
     /// True for a message whose sender may be a stranger or a list, or has been answered already.
     fileprivate var takesNoAutomaticEmail: Bool {
         isUnverified || interaction?.info.contains { $0.name == "automatic-answer" } == true
@@ -183,12 +192,10 @@ extension ReadTriggerChanges: ShardQuery {
         let last = try shard.state().feedPosition
         var answer = Answer(position: try shard.position(before: since, from: after))
         for item in try shard.changes(after: answer.position, limit: Self.examinedMax) {
-            if let change = try self.change(for: item, in: shard) {
-                // The run for the case's first change makes this copy of the case stale.
-                let isRepeat = answer.changes.contains { $0.record.id == item.caseID }
-                guard !isRepeat, answer.changes.count < Self.changesMax else { break }
-                answer.changes.append(change)
-            }
+            // The run for the case's first change makes this copy of the case stale.
+            let isRepeat = answer.changes.contains { $0.record.id == item.caseID }
+            guard !isRepeat, answer.changes.count < Self.changesMax else { break }
+            if let change = try self.change(for: item, in: shard) { answer.changes.append(change) }
             answer.position = item.position
         }
         answer.hasMore = answer.position < last

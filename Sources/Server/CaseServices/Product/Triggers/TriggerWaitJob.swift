@@ -5,21 +5,32 @@ import CaseRuntime
 import CaseStore
 import Primitives
 import ShardRuntime
+import Synchronization
 
 /// Runs the time triggers while this node is the coordinator.
 ///
 /// Each minute it asks each shard for the cases whose wait has ended since the last scan, and for
 /// those that have changed since, because they may match now. An idle cluster therefore reads no
 /// case. The job stores nothing: a new coordinator begins with all waits that have ended.
-struct TriggerWaitJob: Sendable {
+final class TriggerWaitJob: Sendable {
     static let interval = TimeSpan.seconds(60)
     /// The pause after a failure, and for an email that waits for a working mailbox.
     private static let retryPause = TimeSpan.seconds(5)
-    /// All ended waits are read again this often, because a customer's company changes no case.
+    /// All ended waits are read again this often, if one asks for a company, because a
+    /// change of that changes no case.
     private static let wholeScanInterval = TimeSpan.seconds(3_600)
     /// Scans overlap by this, because a shard's clock may be behind this node's.
     private static let overlap = TimeSpan.seconds(10)
     private static let tick = Duration.milliseconds(500)
+    /// The most cases of one shard that get another look in one scan.
+    private static let retriesMax = 1_000
+
+    /// How far this coordinator has read the mailboxes.
+    struct Mailboxes: Sendable {
+        let reads: [MailboxRead]
+        /// The time at which it began.
+        let since: Timestamp
+    }
 
     /// Everything in the directory that decides when a wait ends, and whether it matters.
     private struct Plan: Equatable {
@@ -31,87 +42,85 @@ struct TriggerWaitJob: Sendable {
     private struct Scan: Sendable {
         /// The start of the last complete scan.
         var last: Timestamp?
-        var nextAt = Timestamp.zero
+        /// Nil while a scan runs.
+        var nextAt: Timestamp? = .zero
         /// The cases with a trigger that is due but must wait, each with the time for another look.
         var held: [CaseID: Timestamp] = [:]
     }
 
-    let context: ServiceContext
-    let mailboxes: any MailboxProgress
-    let log: RateLimitedLogger
+    private let context: ServiceContext
+    private let mailboxes: any MailboxProgress
+    private let log: RateLimitedLogger
+    /// `round` grows when all shards begin anew, so that a scan from before then changes nothing.
+    private let progress = Mutex((round: 0, scans: [Scan]()))
 
-    /// Runs until its task is cancelled.
-    func run() async {
-        var (plan, version) = (Plan(), UInt64.max)
-        var (scans, wholeScanAt) = ([Scan](), Timestamp.zero)
-        while await pause(Self.tick) {
-            let (state, now) = (context.system.machine.state, context.clock.now())
-            let set = context.compiledTriggers.current(in: state)
-            guard !set.waits.isEmpty, context.system.isLeader, !state.isOnHold, !context.isReadOnly
-            else {
-                wholeScanAt = .zero
-                continue
-            }
-            if version != state.directoryVersion {
-                let current = Plan(
-                    triggers: set.triggers.filter { $0.runsOn == .timeInStatus },
-                    hours: Set(state.queues.map { state.rules(of: $0).service.hours })
-                )
-                if current != plan { wholeScanAt = .zero }
-                (plan, version) = (current, state.directoryVersion)
-            }
-            if wholeScanAt <= now {
-                (scans, wholeScanAt) = (
-                    context.shards.map { _ in Scan() }, now + Self.wholeScanInterval
-                )
-            }
-            scans = await advance(scans, set, plan.hours, at: now)
-        }
+    init(context: ServiceContext, mailboxes: any MailboxProgress, log: RateLimitedLogger) {
+        (self.context, self.mailboxes, self.log) = (context, mailboxes, log)
     }
 
-    /// Scans the shards whose time has come, side by side.
-    private func advance(
-        _ scans: [Scan],
-        _ set: TriggerSet,
-        _ hours: Set<OpeningHours>,
-        at now: Timestamp
-    ) async -> [Scan] {
-        var ranges: [Timestamp?: [ReadDueCases.Stays]] = [:]
-        var queries: [Int: ReadDueCases] = [:]
-        for (shard, scan) in scans.enumerated() where scan.nextAt <= now {
-            let since = scan.last.map { $0 - Self.overlap }
-            let stays = ranges[since] ?? set.stays(endedFrom: since, through: now, hours)
-            ranges[since] = stays
-            let ids = scan.held.filter { $0.value <= now }.map(\.key)
-            queries[shard] = ReadDueCases(ranges: stays, updatedSince: since, ids: ids)
-        }
-        guard !queries.isEmpty else { return scans }
-        let reads = mailboxes.reads
-        return await withTaskGroup(of: (Int, Scan).self, returning: [Scan].self) { group in
-            for (shard, query) in queries {
-                group.addTask {
-                    (shard, await self.scan(shard, scans[shard], query, set, reads, at: now))
+    /// Runs until its task is cancelled. Each scan has a task of its own, so a slow shard delays no other.
+    func run() async {
+        await withDiscardingTaskGroup { group in
+            var (plan, version, wholeScanAt) = (Plan(), UInt64.max, Timestamp.zero)
+            var leadsSince: Timestamp?
+            while await pause(Self.tick) {
+                let (state, now) = (context.system.machine.state, context.clock.now())
+                let set = context.compiledTriggers.current(in: state)
+                guard !set.waits.isEmpty, context.system.isLeader, !state.isOnHold,
+                    !context.isReadOnly
+                else {
+                    (wholeScanAt, leadsSince) = (.zero, nil)
+                    continue
+                }
+                if version != state.directoryVersion {
+                    let current = Plan(
+                        triggers: set.triggers.filter { $0.runsOn == .timeInStatus },
+                        hours: Set(state.queues.map { state.rules(of: $0).service.hours })
+                    )
+                    if current != plan { wholeScanAt = .zero }
+                    (plan, version) = (current, state.directoryVersion)
+                }
+                if wholeScanAt <= now {
+                    let scans = context.shards.map { _ in Scan() }
+                    progress.withLock { $0 = ($0.round + 1, scans) }
+                    wholeScanAt =
+                        plan.triggers.needCompany ? now + Self.wholeScanInterval : .distantFuture
+                }
+                let start = leadsSince ?? now
+                leadsSince = start
+                let (round, scans) = progress.withLock { $0 }
+                var ranges: [Timestamp?: [ReadDueCases.Stays]] = [:]
+                for (shard, before) in scans.enumerated()
+                where (before.nextAt ?? .distantFuture) <= now {
+                    let since = before.last.map { $0 - Self.overlap }
+                    let stays =
+                        ranges[since] ?? set.stays(endedFrom: since, through: now, plan.hours)
+                    ranges[since] = stays
+                    let query = ReadDueCases(ranges: stays, updatedSince: since)
+                    progress.withLock { $0.scans[shard].nextAt = nil }
+                    group.addTask { [self] in
+                        let next = await scan(shard, before, query, leadingSince: start, at: now)
+                        progress.withLock { if $0.round == round { $0.scans[shard] = next } }
+                    }
                 }
             }
-            var next = scans
-            for await (shard, scan) in group { next[shard] = scan }
-            return next
         }
     }
 
     private func scan(
         _ shard: Int,
         _ before: Scan,
-        _ query: ReadDueCases,
-        _ set: TriggerSet,
-        _ reads: [MailboxRead],
+        _ ended: ReadDueCases,
+        leadingSince start: Timestamp,
         at now: Timestamp
     ) async -> Scan {
-        var scan = Scan(last: now, nextAt: now + Self.interval)
-        scan.held = before.held.filter { $0.value > now }
+        let mail = Mailboxes(reads: mailboxes.reads, since: start)
+        var (query, scan) = (ended, Scan(last: now, nextAt: now + Self.interval, held: before.held))
+        query.ids = before.held.filter { $0.value <= now }.prefix(Self.retriesMax).map(\.key)
+        for id in query.ids { scan.held[id] = nil }
         do {
             try await context.forEachDue(query, in: context.shards[shard]) { records in
-                for (id, time) in try await runWaits(on: records, set, reads, at: now) {
+                for (id, time) in try await runWaits(on: records, mail, at: now) {
                     scan.held[id] = time
                 }
             }
@@ -128,13 +137,11 @@ struct TriggerWaitJob: Sendable {
     /// Returns the cases that need another look, each with its time.
     private func runWaits(
         on records: [CaseRecord],
-        _ set: TriggerSet,
-        _ reads: [MailboxRead],
+        _ mail: Mailboxes,
         at now: Timestamp
     ) async throws -> [CaseID: Timestamp] {
         let (state, runner) = (context.system.machine.state, TriggerRunner(context: context))
-        // A long scan must not go on with a trigger that has been switched off since.
-        let current = Set(context.compiledTriggers.current(in: state).waits.map(\.id))
+        let set = context.compiledTriggers.current(in: state)
         return try await withThrowingTaskGroup(
             of: (CaseID, Timestamp?).self,
             returning: [CaseID: Timestamp].self
@@ -143,17 +150,12 @@ struct TriggerWaitJob: Sendable {
             for record in records where record.runsTriggers && seen.insert(record.id).inserted {
                 let ran = record.triggerMarks?.waits ?? []
                 let due = set.due(record, since: record.statusSince, ran: ran, at: now, state)
-                    .filter { current.contains($0.id) }
                 guard !due.isEmpty else { continue }
                 group.addTask {
-                    let time = try await runner.runWaits(
-                        on: record,
-                        due: due,
-                        set,
-                        reads: reads,
-                        at: now
+                    (
+                        record.id,
+                        try await runner.runWaits(on: record, due: due, set, mail: mail, at: now)
                     )
-                    return (record.id, time)
                 }
             }
             var held: [CaseID: Timestamp] = [:]

@@ -19,9 +19,9 @@ actor FeedJob: ShardListener {
 
     /// One follower of the feeds in one term as coordinator. Steps of an earlier term end in their own.
     private final class Follower {
-        var schedule: WebhookSchedule
+        var schedule: FeedSchedule
 
-        init(_ saved: WebhookProgress) { schedule = WebhookSchedule(saved) }
+        init(_ saved: WebhookProgress) { schedule = FeedSchedule(saved) }
     }
 
     /// One webhook in one term as coordinator.
@@ -119,7 +119,7 @@ actor FeedJob: ShardListener {
     }
 
     private typealias Work =
-        @Sendable (WebhookSchedule.Step) async throws -> WebhookSchedule.Outcome
+        @Sendable (FeedSchedule.Step) async throws -> FeedSchedule.Outcome
 
     private func begin(_ follower: Follower, from saved: WebhookProgress, _ work: @escaping Work) {
         for step in follower.schedule.begin(saved: saved, now: .now) {
@@ -148,9 +148,9 @@ actor FeedJob: ShardListener {
     }
 
     private nonisolated func perform(
-        _ step: WebhookSchedule.Step,
+        _ step: FeedSchedule.Step,
         with work: Work
-    ) async -> WebhookSchedule.Outcome {
+    ) async -> FeedSchedule.Outcome {
         do {
             return try await work(step)
         } catch is WebhookSender.Busy {

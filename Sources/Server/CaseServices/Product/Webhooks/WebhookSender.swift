@@ -42,13 +42,13 @@ struct WebhookSender: Sendable {
 
     /// Sends a shard's next event. If that is refused once too often, also tries the next event of
     /// another case, which tells a bad event from a broken receiver.
-    func perform(_ step: WebhookSchedule.Step) async throws -> WebhookSchedule.Outcome {
+    func perform(_ step: FeedSchedule.Step) async throws -> FeedSchedule.Outcome {
         var query = query(after: step.after)
         (query.held, query.heldThrough) = (
             step.overtake?.subject ?? "", step.overtake?.through ?? 0
         )
         let first = try await send(query, in: step.shard, after: step.failure)
-        var probe: WebhookSchedule.Probe?
+        var probe: FeedSchedule.Probe?
         if let delivery = first.delivery, step.maySetAside, delivery.isRefusal,
             delivery.refusals >= Self.refusalsMax
         {
@@ -78,9 +78,9 @@ struct WebhookSender: Sendable {
         return query
     }
 
-    private func overtake(_ first: ReadWebhookEvent, in shard: Int) async -> WebhookSchedule.Probe {
+    private func overtake(_ first: ReadWebhookEvent, in shard: Int) async -> FeedSchedule.Probe {
         var query = first
-        var probe = WebhookSchedule.Probe(subject: query.held, through: query.after)
+        var probe = FeedSchedule.Probe(subject: query.held, through: query.after)
         // A failed read only postpones the probe: the next step reports a shard that stays unreadable.
         while !Task.isCancelled, let found = try? await send(query, in: shard, after: nil) {
             (probe.through, probe.delivery) = (found.position, found.delivery)

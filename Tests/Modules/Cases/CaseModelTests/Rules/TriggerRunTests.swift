@@ -121,6 +121,9 @@ import Testing
         var pending = Fixture.record(.pending)
         (pending.pendingReason, pending.noReply) = (.requester, NoReplyWait(since: Fixture.now))
         #expect(try run(.runTriggers(wanted), on: pending).record.noReply?.isReminded == true)
+        var onChange = order(answering: 5)
+        onChange.email = "Our hours."
+        #expect(try run(.runTriggers(onChange), on: pending).record.noReply?.isReminded == false)
         pending.noReply?.remindedAt = Fixture.now
         #expect(
             refusals(in: try run(.runTriggers(wanted), on: pending)) == ["saved_reply alreadySent"]

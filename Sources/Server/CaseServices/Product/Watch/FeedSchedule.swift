@@ -1,11 +1,12 @@
 import CaseAPI
 import CaseDirectory
 
-/// Decides which shards one webhook reads next. It holds no event, so a backlog takes no memory.
+/// Decides which shards a follower of the feeds, such as a webhook, reads next.
+/// It holds no event, so a backlog takes no memory.
 ///
 /// A shard has one step at a time, which keeps each case's order. A refused event is set aside only
 /// when the receiver takes another case's event right after refusing it.
-struct WebhookSchedule {
+struct FeedSchedule {
     /// The pause after a failure doubles from a second up to this.
     private static let pauseMax = Duration.seconds(60)
     private static let unreadablePause = Duration.milliseconds(200)
