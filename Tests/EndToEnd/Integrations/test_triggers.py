@@ -168,6 +168,7 @@ def test_a_restored_cluster_repeats_no_run_and_answers_new_changes(cluster):
     cluster.start([1])
     until("a new admin token", (cluster.work / "data-1/admin.token").exists)
     cluster.ctl("admin", "cluster", "open")
+    cluster.token_file("sam").unlink()
     cluster.issue("sam")
     tag("new")
     assert runs() == ["kept", "new"]

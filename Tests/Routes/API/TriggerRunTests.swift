@@ -123,7 +123,7 @@ import Testing
             let crm = try await WebhookReceiver(node, "crm")
             let eva = try await node.add("eva")
             try await add("VIP", centre) {
-                ($0.words, $0.assignee, $0.note) = (["gold"], "eva", "For you, @eva")
+                ($0.words, $0.assignee, $0.note) = (["gold"], "eva", "For **you**, @eva")
                 ($0.alertSupervisors, $0.webhook) = (true, "room")
             }
             try await centre.create()

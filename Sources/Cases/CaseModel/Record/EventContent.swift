@@ -25,7 +25,8 @@ extension CaseEvent {
             let isAcknowledgement = role == .intake && outgoingMail != nil
             return role.speaksForCompany || role == .system || isAcknowledgement
                 ? message.text : nil
-        case .noteAdded(let text, _), .drafted(let text): return role.speaksForCompany ? text : nil
+        case .noteAdded(let text, _), .drafted(let text):
+            return role.speaksForCompany || role == .system ? text : nil
         case .replyScheduled(let message): return message.text
         default: return nil
         }
