@@ -42,11 +42,9 @@ static inline const char *ccurl_redirect(CURL *handle) {
     return url;
 }
 
-// The IP address that answered.
-static inline const char *ccurl_peer(CURL *handle) {
-    char *address = NULL;
-    curl_easy_getinfo(handle, CURLINFO_PRIMARY_IP, &address);
-    return address;
+// Registers a callback that sees the peer's IP address, and can refuse it before the request is sent.
+static inline CURLcode ccurl_check_peer(CURL *handle, curl_prereq_callback check) {
+    return curl_easy_setopt(handle, CURLOPT_PREREQFUNCTION, check);
 }
 
 // The seconds that the response's Retry-After asks for, or 0.

@@ -96,8 +96,11 @@ def test_saved_responses_are_imported_and_a_closed_help_center_stays_closed(node
         (folder / f"{name}.json").write_text(json.dumps({name: items}))
     with server(lambda path, query, headers: listing(lists, path, query, size=9) if headers["Authorization"] else (401, {}, b"")) as site:
         assert "needs a sign-in" in run_import(node, site, "--zendesk-token-file", token)[1]
-    (folder / "more.json").write_text(json.dumps({"article": SITE["articles"][1] | {"body": "Send it back."}}))
-    assert run_import(node, folder)[0]["added"] == 1
+    asked = []
+    with server(lambda path, *_: asked.append(path) or (200, {}, image(path))) as local:
+        body = "".join(f'<img src="{local}{path}">' for path in ["/camera.png", "/hc/article_attachments/%2e%2e/../a.png", "/hc/article_attachments/1"])
+        (folder / "more.json").write_text(json.dumps({"article": SITE["articles"][1] | {"body": body}}))
+        assert run_import(node, folder)[1].count("is in a private network") == 2 and asked == ["/hc/article_attachments/1"]
     assert [one["public"] for one in node.ctl("article", "list")] == [False, False]
     run_import(node, folder, "--public")
     [found] = node.ctl("article", "show", "customs")

@@ -68,7 +68,8 @@ extension ArticleCommand {
                 let site = try MarkdownSite(
                     file,
                     address: siteUrl,
-                    downloader: fetchImages ? Downloader() : nil
+                    downloader: fetchImages
+                        ? Downloader(origin: SplitAddress(siteUrl ?? "").origin) : nil
                 )
                 if site.folder.generator != nil
                     || !SiteFolder.has(site.folder.pages, site.folder.named)

@@ -25,7 +25,7 @@ final class Downloader: Sendable {
     private let unreachable = Mutex<[Substring: String]>([:])
 
     /// `origin`, as `scheme://host[:port]`, is the help center that the operator has named. Only it
-    /// gets the header `authorization`, and only it may be in a private network.
+    /// gets the header `authorization`, and only its host may be in a private network.
     init(origin: String = "", authorization: String? = nil) {
         (self.origin, self.authorization) = (origin, authorization)
     }
@@ -69,7 +69,7 @@ final class Downloader: Sendable {
     /// from there were not public. Behind a proxy, the address is the proxy's and says nothing.
     private static func isPrivate(_ peer: String) -> Bool {
         let ranges =
-            #/(?:::ffff:)?(?:10|192\.168|169\.254|172\.(?:1[6-9]|2\d|3[01]))\.|f[cde]\w\w:/#
+            #/(?:::ffff:)?(?:0|10|127|192\.168|169\.254|172\.(?:1[6-9]|2\d|3[01]))\.|f[cde]\w\w:|::1?$/#
         let proxies = ["http_proxy", "https_proxy", "HTTPS_PROXY", "all_proxy", "ALL_PROXY"]
         return peer.prefixMatch(of: ranges) != nil && proxies.allSatisfy { getenv($0) == nil }
     }
@@ -84,11 +84,20 @@ final class Downloader: Sendable {
         let handle = Curl.handle(address.replacing(" ", with: "%20"), secondsMax: Self.secondsMax)
         defer { curl_easy_cleanup(handle) }
         var headers = ["user-agent: casectl"]
-        // With the slash, neither a longer host name nor a user name can pass for the origin.
-        let isOrigin = lowercase.utf8.starts(with: (origin + "/").utf8)
+        let parts = SplitAddress(lowercase)
+        let isPlain = !lowercase.replacing("%2e", with: ".").contains("/..")
+        // No other service has the paths of Zendesk's attachments, and a mirror of them may be local.
+        let isAttachment =
+            isPlain && parts.rest.prefixMatch(of: #//hc/(?:[\w-]+/)?article_attachments//#) != nil
+        if !isAttachment, parts.hostName != SplitAddress(origin).hostName {
+            ccurl_check_peer(handle) { _, peer, _, _, _ in
+                Downloader.isPrivate(peer.map { String(cString: $0) } ?? "")
+                    ? CURL_PREREQFUNC_ABORT : CURL_PREREQFUNC_OK
+            }
+        }
         // The token also opens the attachments of tickets, which an article must not publish.
         let isHelp = ["/hc/", "/api/v2/help_center/"].contains { lowercase.hasPrefix(origin + $0) }
-        if let authorization, isHelp, !lowercase.replacing("%2e", with: ".").contains("/..") {
+        if let authorization, isHelp, isPlain {
             headers.append("authorization: \(authorization)")
         }
         let (code, status, body) = Curl.request(
@@ -97,6 +106,9 @@ final class Downloader: Sendable {
             body: [],
             bytesMax: bytesMax
         )
+        guard code != CURLE_ABORTED_BY_CALLBACK else {
+            throw Failure(.notPermitted, "is in a private network")
+        }
         guard code != CURLE_WRITE_ERROR else {
             throw Failure(.badInput, "is larger than \(bytesMax >> 20) MB")
         }
@@ -108,10 +120,6 @@ final class Downloader: Sendable {
                 unreachable.withLock { $0[host] = Curl.reason(code) }
             }
             throw Failure(.unavailable, Curl.reason(code))
-        }
-        guard isOrigin || !Self.isPrivate(ccurl_peer(handle).map { String(cString: $0) } ?? "")
-        else {
-            throw Failure(.notPermitted, "is in a private network")
         }
         return Response(
             status: status,

@@ -98,5 +98,7 @@ struct SplitAddress {
     }
 
     var host: Substring { origin.split(separator: "/").last ?? "" }
+    /// `host` without the port.
+    var hostName: Substring { host.replacing(#/:\d+$/#, with: "") }
     var folders: [Substring] { rest.prefix { $0 != "?" && $0 != "#" }.split(separator: "/") }
 }
