@@ -180,14 +180,16 @@ private struct Reader {
         return read(bucket: Int(hash >> 7), piece: Int(hash & 0x7F))
     }
 
-    /// Touches the bucket in every block, so that the cache misses overlap. In `read` each would
+    /// Touches both ends of the bucket in every block, so that the cache misses overlap. In `read` each would
     /// wait for the one before. The sum is stored only so that the compiler keeps the loads.
     private func prefetch(bucket: Int) {
         var (sum, number) = (0, 0)
         while number < parts.count {
             let start = Int(parts[number].block.starts[bucket])
-            if start < parts[number].block.entries.count {
+            let end = Int(parts[number].block.starts[bucket + 1])
+            if start < end {
                 sum &+= Int(parts[number].block.entries[start])
+                sum &+= Int(parts[number].block.entries[end - 1])
             }
             number += 1
         }
