@@ -169,6 +169,13 @@ import Testing
                 refuses: "casectl article set card_lost --public"
             )
             check(try await shown("card_lost")["public"], is: false)
+            try await node.ctl("article add planted --text Same --category 'Call 555'")
+            try await node.ctl(
+                "article import - --public",
+                input: "topic\ttext\nplanted\tSame\n",
+                refuses: "casectl article set planted --public"
+            )
+            try await node.ctl("article remove planted")
 
             let folder = node.directory
             try FileManager.default.createDirectory(

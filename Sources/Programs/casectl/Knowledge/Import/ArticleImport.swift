@@ -173,8 +173,8 @@ struct ArticleImport {
         }
         if let old, change.publishesOtherWords(of: old) {
             return """
-                is internal, and its title or text is not from this file; read it, publish it \
-                with "casectl article set \(slug) --public", and import again
+                is internal, and its title, text, category or ID is not from this file; read \
+                it, publish it with "casectl article set \(slug) --public", and import again
                 """
         }
         let new = change.applied(to: old)
@@ -322,11 +322,13 @@ struct ArticleImport {
 }
 
 extension ArticleChange {
-    /// True if the change makes `stored` public with a title or a text that it does not give. Any
-    /// agent may have written those, and the importer has not seen them.
+    /// True if the change makes `stored` public with a title, text, category or external ID that
+    /// it does not give. Any agent may have written those, and the importer has not seen them.
     fileprivate func publishesOtherWords(of stored: Article) -> Bool {
         func words(_ article: Article) -> [[Substring]] {
-            [article.title, article.text].map { $0.split(whereSeparator: \.isWhitespace) }
+            [article.title, article.text, article.category, article.externalID].map {
+                $0.split(whereSeparator: \.isWhitespace)
+            }
         }
         return isPublic == true && !stored.public
             && words(applied(to: stored)) != words(applied(to: nil))
