@@ -65,3 +65,15 @@ def test_an_image_goes_from_the_editor_into_an_article_and_from_there_into_a_rep
     eva.send("Send and keep open")
     expect(page.locator("#log img[alt=this]")).to_have_js_property("naturalWidth", 1)
     assert "/help/images/" not in str(node.ctl("case", "history", case, token=floor.tokens["eva"]))
+
+
+def test_a_link_to_an_article_gets_its_title(floor):
+    node, page = floor.node, floor.eva.page
+    node.ctl("article", "add", "fuse", "--title", "Change a fuse", "--text", "Pull it.", "--public")
+    page.goto(f"{node.address}/new-article")
+    editor = page.get_by_role("textbox", name="Text", exact=True)
+    editor.click()
+    page.get_by_role("button", name="Link", exact=True).click()
+    page.get_by_label("Link address").fill("/help/fuse")
+    page.keyboard.press("Enter")
+    expect(editor.locator("a[href='/help/fuse']")).to_have_text("Change a fuse")

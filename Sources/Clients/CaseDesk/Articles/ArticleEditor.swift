@@ -50,7 +50,7 @@ struct ArticleEditor {
             """
             \(Frame.hidden("version", form["version"]))\
             \(form.field("title", t("Title"), isRequired: true, attributes: #"autocomplete="off" \#(focus)"#))\
-            \(text)<div class="placement">\(placement)\(language)</div>\(questions)
+            \(text)<div class="placement">\(placement)\(language)</div>\(questions)\(linkTargets)
             """
         )
     }
@@ -91,6 +91,14 @@ struct ArticleEditor {
             attributes: #"inputmode="numeric" autocomplete="off""#
         )
         return #"\#(category)<datalist id="categories">\#(used)</datalist>\#(position)"#
+    }
+
+    /// The articles that the editor's field for a link offers.
+    private var linkTargets: HTML {
+        let options = frame.articles.filter(\.public).map { article -> HTML in
+            #"<option value="\#(HelpLink.path(of: article.slug))" label="\#(article.title)"></option>"#
+        }
+        return #"<datalist id="link-targets" translate="no">\#(options)</datalist>"#
     }
 
     private static func primary(_ label: String) -> HTML {

@@ -139,7 +139,8 @@ function leaveLink(area) {
 }
 
 export function link(area, href) {
-  if (getSelection().isCollapsed) put([{ runs: [{ text: href.replace(/^(mailto|tel):/, ""), href }] }]);
+  const title = [...document.querySelectorAll("#link-targets option")].find(({ value }) => value === href)?.label;
+  if (getSelection().isCollapsed) put([{ runs: [{ text: title ?? href.replace(/^(mailto|tel):/, ""), href }] }]);
   else command("createLink", href);
   getSelection().collapseToEnd();
   leaveLink(area);
@@ -148,6 +149,8 @@ export function link(area, href) {
 function askForLink(editor) {
   const { dataset, area } = editor, old = around(area, "a");
   const input = make("input", { ariaLabel: dataset.address, placeholder: dataset.address, value: old?.getAttribute("href") ?? "", inputMode: "url", autocomplete: "off" });
+  // An article's editor offers the public articles, by their titles.
+  if (document.getElementById("link-targets")) input.setAttribute("list", "link-targets");
   const error = make("p", { className: "late", role: "alert" });
   function end(change) {
     editor.focus();
