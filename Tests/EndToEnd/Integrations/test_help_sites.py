@@ -26,7 +26,7 @@ def test_images_of_other_sites_are_fetched_only_on_request(node):
         (file := node.work / "a.md").write_text(f"![A]({elsewhere}/a.gif) [B](http://127.0.0.1:1/help/a/)")
         assert "--fetch-images" in run_import(node, file)[1] and not asked
         assert "is in a private network" in run_import(node, file, "--fetch-images")[1] and not asked
-        assert run_import(node, file, "--fetch-images", "--site-url", "http://127.0.0.1:1/help")[1] == ""
+        assert run_import(node, file, "--fetch-images", "--site-url", "http://127.0.0.1:1/help")[0]["incomplete"] == 0
     assert node.ctl("article", "show", "a")[0]["text"] == f"![A](/help/images/{hashlib.sha256(b'GIF89a').hexdigest()}) [B](/help/a)"
 
 

@@ -33,6 +33,29 @@ import Testing
         """,
     ]
 
+    @Test func aLongPageIsSplitAndAnUnrelatedArticleStays() async throws {
+        try await withNode(largeLog: true) { node in
+            func words(_ stem: String, _ count: Int) -> String {
+                (0..<count).map { "\(stem)\($0)" }.joined(separator: " ")
+            }
+            let long =
+                "[End][1]\n\n## A\n\n\(words("a", 6_000))\n\n## B\n\n\(words("b", 6_500))\n\n[1]: #b"
+            try node.directory.write(long, to: "manual.md")
+            check(try await node.ctl("article import manual.md --public")[0]["added"], is: 2)
+            let ann = Session(node)
+            try await ann.visit("/help/manual")
+            check(
+                ann.all("article a").map { $0["href"] },
+                is: ["/help/manual-part-2#b", "/help/manual-part-2"]
+            )
+
+            try node.directory.write(words("c", 50), to: "manual.md")
+            try await node.ctl("article import manual.md", refuses: "add --replace")
+            let replaced = try await node.runCtl("article import manual.md --replace")
+            check(replaced.errors, has: "manual.md: the article manual is changed")
+        }
+    }
+
     @Test func aSiteArrivesWholeAndSurvivesAnExport() async throws {
         try await withNode { node in
             let folder = node.directory.path
@@ -63,7 +86,7 @@ import Testing
             check(try await imported("site --public"), is: first)
             let again = try await node.runCtl("article import site/docs --public")
             check(try again.lines[0].pick("unchanged", "images"), is: [3, 0])
-            check(again.errors, has: "site/docs/broken.md: the front matter is not valid YAML")
+            check(again.errors, has: "site/docs/broken.md: is refused: the front matter is not")
             check(again.errors, has: "site/docs/returns.md: the image img/plan.svg is not shown")
             check(
                 again.errors,

@@ -51,6 +51,9 @@ extension ArticleCommand {
         @Flag(help: "Download the images that Markdown files show from other sites.")
         var fetchImages = false
 
+        @Flag(help: "Replace an article of the same slug even if its text is another altogether.")
+        var replace = false
+
         @Flag(help: "Say what would be imported and lost, and change nothing.") var dryRun = false
         @OptionGroup var zendesk: ZendeskSite.Options
         @OptionGroup var switches: Switches
@@ -88,7 +91,8 @@ extension ArticleCommand {
                 source(),
                 client: session.client,
                 switches: switches,
-                isDryRun: dryRun
+                isDryRun: dryRun,
+                replaces: replace
             )
             let tally = try await job.run()
             var text = "\(tally.added) added, \(tally.changed) changed, "

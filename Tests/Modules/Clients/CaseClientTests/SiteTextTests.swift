@@ -100,11 +100,16 @@ import Testing
 
     @Test(arguments: [
         "<%= 1 + 1 %>", "{% if a %}", "{% include absent.md %}", "{% include loop.md %}",
-        "{{ site.absent }}", "<Prices plan=\"a\" />", "<svg><path/></svg>", "<!-- open",
+        "{{ site.absent }}", "{% include video.html\n  slug=\"a\"\n%}", "<DocCardList />",
+        "<Video />",
+        ":material-check:", "<i class=\"fa-cog\"></i>", "<script src=\"a\"></script>",
+        "<a href=\"a\"></a>",
+        "<my-map zoom=\"1\"></my-map>", "`{{ 'now' | date: '%s' }}`", "<Prices plan=\"a\" />",
+        "<svg><path/></svg>", "<!-- open",
         "<iframe src=\"https://video.example/1\"></iframe>",
     ])
     func aLossIsListed(page: String) throws {
-        var context = SiteText.Context()
+        var context = SiteText.Context(generator: .jekyll)
         context.include = { $0 == "loop.md" ? "{% include loop.md %}" : nil }
         #expect(try !SiteText(page, context: context).losses.isEmpty)
     }

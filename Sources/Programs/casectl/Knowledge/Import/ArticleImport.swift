@@ -59,9 +59,12 @@ struct ArticleImport {
 
     private let source: any ArticleSource
     private let articles: [FoundArticle]
+    /// For each article, its index in the source. The parts of a long one share it.
+    private let origins: [Int]
     private let client: CaseClient
     private let switches: ArticleCommand.Switches
     private let isDryRun: Bool
+    private let replaces: Bool
     private let stored: Set<String>
     private let slugs: [String]
     private var outlines: [Int: Outline] = [:]
@@ -74,10 +77,14 @@ struct ArticleImport {
         _ source: any ArticleSource,
         client: CaseClient,
         switches: ArticleCommand.Switches,
-        isDryRun: Bool
+        isDryRun: Bool,
+        replaces: Bool
     ) async throws {
         let list = try await client.articles.list()
-        (self.source, articles, stored) = (source, source.articles, Set(list.map(\.slug)))
+        let parts = source.articles.map(\.parts)
+        (self.source, articles, stored) = (source, parts.flatMap { $0 }, Set(list.map(\.slug)))
+        origins = parts.enumerated().flatMap { origin, parts in parts.map { _ in origin } }
+        self.replaces = replaces
         (self.client, self.switches, self.isDryRun) = (client, switches, isDryRun)
         slugs = Self.slugs(of: articles, beside: list)
     }
@@ -118,16 +125,17 @@ struct ArticleImport {
     mutating func run() async throws -> Tally {
         let named = articles.indices.filter { articles[$0].isNamed }
         var meter = ProgressMeter(isShown: Terminal.isWatched)
-        func note(_ source: String, _ reason: String) {
-            if Terminal.isWatched { Terminal.overwrite("") }
-            Terminal.note("casectl: \(source): \(reason)")
+        var (notes, refusals) = ([(source: String, reason: String)](), source.refusals)
+        // An error that ends the run must not swallow the report.
+        defer {
+            meter.end("imported")
+            Self.report(notes, refusals: refusals)
         }
-        for (source, reason) in source.refusals { note(source, reason) }
-        tally.refused = source.refusals.count
         for (done, index) in named.enumerated() {
             meter.show("\(done) of \(named.count) articles, \(tally.images) images")
             var losses = articles[index].losses
             var refusal: String?
+            let changed = tally.changed
             do throws(CaseClientError) {
                 refusal = try await put(index, losses: &losses)
             } catch {
@@ -137,22 +145,40 @@ struct ArticleImport {
                 guard ofOne.contains(error.code) else { throw error }
                 refusal = "\(error)"
             }
+            let (file, slug) = (articles[index].source, slugs[index])
             if let refusal {
-                note(articles[index].source, "\(slugs[index]): \(refusal)")
-                tally.refused += 1
+                refusals.append(("\(file): \(slug)", refusal))
                 continue
             }
+            if tally.changed > changed { notes.append((file, "the article \(slug) is changed")) }
             if articles[index].isDraft, switches.isPublic == true {
-                note(articles[index].source, "is not published on the old site, and is internal")
+                notes.append((file, "is a draft or hidden on the old site, and so is internal"))
             }
             var seen: Set<String> = []
-            for loss in losses where seen.insert(loss).inserted {
-                note(articles[index].source, loss)
-            }
+            for loss in losses where seen.insert(loss).inserted { notes.append((file, loss)) }
             if !losses.isEmpty { tally.incomplete += 1 }
         }
-        meter.end("imported")
+        tally.refused = refusals.count
         return tally
+    }
+
+    /// Prints the notes of one kind together, and the refusals last. A kind is a sentence without
+    /// the name or address in it.
+    private static func report(
+        _ notes: [(source: String, reason: String)],
+        refusals: [(source: String, reason: String)]
+    ) {
+        let kinds = Dictionary(grouping: notes) { note -> String in
+            let words = note.reason.split(separator: " ").filter { !$0.contains("/") }
+            return (words.prefix(2) + words.suffix(2)).joined(separator: " ")
+        }
+        var groups = kinds.sorted { ($1.value.count, $0.key) < ($0.value.count, $1.key) }.map(
+            \.value
+        )
+        groups.append(refusals.map { ($0.source, "is refused: \($0.reason)") })
+        for group in groups where !group.isEmpty {
+            Terminal.note(group.map { "casectl: \($0.source): \($0.reason)\n" }.joined())
+        }
     }
 
     /// Returns the reason if the article is refused.
@@ -167,9 +193,25 @@ struct ArticleImport {
         if old == nil, articles[index].isPublicIfNew { change.isPublic = true }
         switches.apply(to: &change)
         if articles[index].isDraft { (change.isPublic, change.aiApproved) = (false, false) }
+        if let old, !replaces, !articles[index].isVerbatim, change.isUnrelated(to: old) {
+            return """
+                the article with this slug, "\(old.title)", has another text altogether; give \
+                the file another slug, or add --replace
+                """
+        }
         if let text = change.text {
             known.formUnion(ArticleImage.digests(in: old?.text ?? "").map(ArticleImage.path))
             change.text = try await rewritten(text, of: index, losses: &losses)
+            if origins.dropFirst(index + 1).first == origins[index] {
+                let title = Markdown.escaped(text: articles[index + 1].change.title ?? "")
+                change.text? += "\n\n[\(title)](\(HelpLink.path(of: slugs[index + 1])))"
+            }
+        }
+        if let size = change.text?.utf8.count, size > Article.textBytesMax {
+            return """
+                its \(size) bytes are more than \(Article.textBytesMax) bytes; shorten it, or \
+                add headings at which the import can split it
+                """
         }
         if let old, change.publishesOtherWords(of: old) {
             return """
@@ -181,8 +223,6 @@ struct ArticleImport {
         var isUnchanged = old.map(new.equals) ?? false
         if !isDryRun {
             isUnchanged = try await client.articles.put(new, createOnly: old == nil) == old?.version
-        } else if new.text.utf8.count > Article.textBytesMax {
-            return "the text has more than \(Article.textBytesMax) bytes"
         } else if let limit = Markdown(new.text).exceededLimit {
             return "the text \(limit)"
         }
@@ -242,7 +282,7 @@ struct ArticleImport {
         do {
             let content = try await source.image(
                 at: String(address.prefix { $0 != "#" }),
-                in: index
+                in: origins[index]
             )
             guard ArticleImage.fileType(of: content) != nil else {
                 return .failure(Failure(.badInput, "is not PNG, JPEG, GIF or WebP"))
@@ -256,7 +296,16 @@ struct ArticleImport {
     {
         let path = String(address.prefix { $0 != "#" })
         let fragment = address[path.endIndex...]
-        var target = path.isEmpty ? .article(index) : source.target(of: path, in: index)
+        let id = fragment.dropFirst().percentDecoded
+        var target =
+            path.isEmpty ? .article(origins[index]) : source.target(of: path, in: origins[index])
+        if case .article(let origin) = target, let first = origins.firstIndex(of: origin) {
+            let parts = origins[first...].prefix { $0 == origin }.indices
+            for part in parts where outlines[part] == nil {
+                outlines[part] = Outline(of: articles[part])
+            }
+            target = .article(parts.first { outlines[$0]?.anchor(for: id) != nil } ?? first)
+        }
         if case .article(let other) = target, !articles[other].isNamed,
             !stored.contains(slugs[other])
         {
@@ -280,9 +329,7 @@ struct ArticleImport {
             if articles[other].change.text?.utf8.count ?? 0 > Article.textBytesMax {
                 losses.append("the link to \(page) works once that article is short enough")
             }
-            let outline = outlines[other] ?? Outline(of: articles[other])
-            outlines[other] = outline
-            guard let anchor = outline.anchor(for: fragment.dropFirst().percentDecoded) else {
+            guard let anchor = outlines[other]?.anchor(for: id) else {
                 losses.append(
                     "the link to \(address) names no heading, and leads to the article's top"
                 )
@@ -322,6 +369,19 @@ struct ArticleImport {
 }
 
 extension ArticleChange {
+    /// True if both texts are of some length, and have hardly a run of three words in common. The
+    /// slug is then shared by chance, as `privacy` is by two sites.
+    fileprivate func isUnrelated(to stored: Article) -> Bool {
+        func runs(_ text: String) -> Set<ArraySlice<ArraySlice<UInt8>>> {
+            let words = Array(text.utf8).split { $0 < 128 && !$0.isAlphanumeric }
+            return Set(words.indices.dropLast(2).map { words[$0..<($0 + 3)] })
+        }
+        guard externalID != stored.externalID else { return false }
+        let (new, old) = (runs(text ?? ""), runs(stored.text))
+        let count = min(new.count, old.count)
+        return count >= 40 && new.intersection(old).count * 10 < count
+    }
+
     /// True if the change makes `stored` public with a title, text, category or external ID that
     /// it does not give. Any agent may have written those, and the importer has not seen them.
     fileprivate func publishesOtherWords(of stored: Article) -> Bool {

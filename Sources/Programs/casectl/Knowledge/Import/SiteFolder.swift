@@ -32,7 +32,7 @@ struct SiteFolder {
         "vendor", "snippets", "contributing.md", "code_of_conduct.md", "license.md", "agents.md",
         "claude.md",
     ]
-    private static let pageBytesMax = 512 << 10
+    static let pageBytesMax = 512 << 10
     private static let depthMax = 12
     /// The number of levels above the named folder in which its site's configuration may lie.
     private static let ancestorsMax = 4

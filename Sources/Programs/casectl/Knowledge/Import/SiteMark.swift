@@ -73,7 +73,7 @@ struct SiteMark {
         "src", "href", "url", "link", "to", "img", "image", "file", "ref", "page",
     ]
     private static let looks = [
-        "class", "classname", "style", "icon", "type", "color", "width", "name", "target",
+        "class", "classname", "style", "icon", "type", "color", "width", "name", "target", "alt",
     ]
 
     private static let roles = table([
@@ -82,7 +82,7 @@ struct SiteMark {
         (.block, "div p section article main header footer nav center figure figcaption details"),
         (.block, "dl dd"), (.caption, "summary dt"), (.quote, "blockquote aside"),
         (.quote, "note tip info warning caution danger important callout admonition alert hint"),
-        (.hidden, "script style head svg template noscript"), (.text(""), "wbr col meta input"),
+        (.hidden, "script style head svg template noscript"), (.text(""), "wbr col meta"),
         (.link, "a"), (.image, "img"), (.embed, "iframe video audio source embed"),
         (.list(isOrdered: false), "ul"), (.list(isOrdered: true), "ol"), (.item, "li"),
         (.table, "table"), (.row, "tr thead tbody tfoot caption colgroup"), (.cell, "td th"),
@@ -94,7 +94,7 @@ struct SiteMark {
     private static let componentRoles = table([
         (.image, "image figure themedimage screenshot"), (.link, "link button"),
         (.embed, "youtube vimeo loom wistia reactplayer file"), (.code, "codeblock highlight"),
-        (.quote, "notice check success banner"), (.text(""), "toc tocinline doccardlist children"),
+        (.quote, "notice check success banner"), (.text(""), "toc tocinline"),
         (.block, "tabs tab tabitem tabpane steps step stepper columns column expand accordion"),
 
     ])

@@ -103,9 +103,8 @@ struct SitePage {
             return lines.joined(separator: "\n")
         }
         let converted = try SiteText(page, context: context)
-        // New addresses may shorten a text, but not by half.
-        guard converted.text.utf8.count <= 2 * Article.textBytesMax else {
-            throw Failure(.badInput, "the text has more than \(Article.textBytesMax) bytes")
+        guard converted.text.utf8.count <= SiteFolder.pageBytesMax else {
+            throw Failure(.badInput, "has more than \(SiteFolder.pageBytesMax) bytes; split it")
         }
         (article.losses, article.anchors) = (converted.losses, converted.anchors)
         var lines = converted.text.split(separator: "\n", omittingEmptySubsequences: false)

@@ -43,8 +43,10 @@ extension SiteText {
             return true
         case ":" where Self.icons.contains(where: scanner.has):
             scanner.index += 1
-            _ = scanner.take { $0.isAlphanumeric || $0 == 45 }
-            if scanner.take(":") { return true }
+            let name = scanner.take { $0.isAlphanumeric || $0 == 45 }
+            guard scanner.take(":") else { break }
+            losses.append("the icon \(name) is left out")
+            return true
         case "<", "{":
             if readComment() { return true }
             scanner.index = start
@@ -144,6 +146,7 @@ extension SiteText {
             }
             mark.name = String((file.split(separator: "/").last ?? "").prefix { $0 != "." })
             (mark.arguments, mark.closesItself) = ([], true)
+            if mark.hasOtherAttributes { loseComponent(mark) }
         }
         if let file = imports[mark.name], file.hasSuffix(".md") || file.hasSuffix(".mdx") {
             include(file)
@@ -259,7 +262,10 @@ extension SiteText {
             let lines = content.drop { $0 == "\n" }.reversed().drop(while: \.isWhitespace)
             write(block: "\(fence)\(language)\n\(inCode(String(lines.reversed())))\n\(fence)")
         default:
-            if mark.key == "svg" { losses.append("a drawing in SVG is left out") }
+            let isData = mark.attributes["type"]?.contains("json") == true
+            if ["svg", "template", "script"].contains(mark.key), !isData {
+                losses.append("the element <\(mark.key)> is left out")
+            }
             dropEmptyLine()
         }
     }
@@ -294,9 +300,13 @@ extension SiteText {
         if scanner[0] <= 32 { after = "" }
         switch frame.role {
         case .inline(let sign) where isOneParagraph:
+            if content.isEmpty, let icon = mark.value(of: ["class", "classname"]) {
+                losses.append("the icon \(icon) is left out")
+            }
             write(content.isEmpty ? written : before + sign + line + sign + after)
         case .link where isOneParagraph:
             let words = content.isEmpty && mark.isComponent ? mark.title ?? mark.words ?? "" : line
+            if words.isEmpty, mark.address?.hasPrefix("#") == false { loseComponent(mark) }
             write(before + Self.link(words, to: words.isEmpty ? nil : mark.address) + after)
         case .image where mark.address != nil || mark.attributes["sources"] != nil:
             let words = Markdown.escaped(text: mark.value(of: ["alt", "title"]) ?? "")
@@ -307,6 +317,7 @@ extension SiteText {
             let id = mark.value(of: ["id", "videoid"]) ?? mark.arguments.first
             let player = Self.players[mark.key].flatMap { site in id.map { site + $0 } }
             guard let address = mark.address ?? player ?? (mark.isTemplate ? id : nil) else {
+                if content.isEmpty { loseComponent(mark) }
                 return write(block: content)
             }
             let values = [address, mark.title ?? mark.words ?? ""].map {
@@ -334,6 +345,7 @@ extension SiteText {
             let kind = mark.value(of: ["type", "style"]) ?? mark.arguments.first ?? mark.key
             let isNamed = kind.allSatisfy(\.isLetter) && !["blockquote", "aside"].contains(kind)
             let title = mark.title ?? (isNamed ? Self.capitalized(kind) : nil)
+            if content.isEmpty, mark.words == nil, mark.hasOtherAttributes { loseComponent(mark) }
             let text = Self.paragraphs([title.map { "**\($0)**" }, mark.words, content])
             write(block: "> " + text.replacing("\n", with: "\n> "))
         case .cell, .row:
@@ -385,9 +397,11 @@ extension SiteText {
         }
         let text = Self.paragraphs(parts)
         let isAlone = scanner[0] == 10 && currentLine.count == padding.utf8.count
-        if mark.role == nil || mark.role == .image, mark.isComponent, content.isEmpty {
+        if mark.role == nil || mark.role == .image || mark.isComponent && mark.hasOtherAttributes,
+            content.isEmpty
+        {
             // A bare name within a line is a badge, such as `<Required />`.
-            if !isAlone, mark.attributes.isEmpty, mark.arguments.isEmpty {
+            if !isAlone, mark.isComponent, mark.attributes.isEmpty, mark.arguments.isEmpty {
                 return write("(\(mark.name))")
             }
             if text.isEmpty || mark.hasOtherAttributes { loseComponent(mark) }

@@ -44,6 +44,8 @@ struct SiteText {
     var includes = 0
     /// True once the page has turned out to be a template, in which `{{ … }}` is no text.
     var hasLogic = false
+    /// True within a `{% raw %}` that began in code.
+    private var isRaw = false
     var losses: [String] = []
     /// For each id in the page, the anchor of the nearest heading. Empty for the top.
     var anchors: [String: String] = [:]
@@ -219,21 +221,27 @@ struct SiteText {
     }
 
     /// Liquid replaces variables in code too, unless `{% raw %}` forbids it.
-    func inCode(_ code: String) -> String {
+    mutating func inCode(_ code: String) -> String {
         guard context.generator == .jekyll, code.utf8.contains(123) else { return code }
         var (scanner, result) = (SiteScanner(code), "")
         while !scanner.isAtEnd {
             result += scanner.take { $0 != 123 }
             let start = scanner.index
-            if scanner.take("{{"), let name = scanner.take(through: "}}"),
+            if !isRaw, scanner.take("{{"), let name = scanner.take(through: "}}"),
                 let value = context.variables[name.trimmed.lowercased()]
             {
                 result += value
                 continue
             }
             scanner.index = start
-            if scanner.takeMark()?.role == .verbatim { continue }
+            if let mark = scanner.takeMark(), mark.role == .verbatim {
+                isRaw = !mark.closes
+                continue
+            }
             scanner.index = start
+            if !isRaw, scanner.has("{{") || scanner.has("{%") {
+                losses.append("Liquid in code is not run, and is shown as written")
+            }
             if scanner.take("{") { result += "{" }
         }
         return scanner.stepsLeft < 0 ? code : result
@@ -400,6 +408,8 @@ struct SiteText {
     }
 
     static func capitalized(_ word: some StringProtocol) -> String {
-        word.prefix(1).uppercased() + String(word.dropFirst())
+        let isAcronym = ["api", "faq", "cli", "sdk", "dns", "sso"].contains(String(word))
+        return isAcronym
+            ? word.uppercased() : word.prefix(1).uppercased() + String(word.dropFirst())
     }
 }
