@@ -273,6 +273,43 @@ import Testing
         }
     }
 
+    @Test func aStrangerCanMakeNoTriggerRelayTheirWordsOrPassTheCompanysLimit() async throws {
+        try await withOutbox { centre, node, outbox in
+            try await node.set("acknowledgements", to: "1")
+            try await add("Thanks", centre) {
+                ($0.when, $0.savedReply) = (.customerReplied, "nudge")
+            }
+            try await add("Form", centre) { ($0.channels, $0.savedReply) = ([.webForm], "nudge") }
+            let form = try await node.beginChat(
+                "Hello",
+                ["email": "typed@kund.example", "form": true]
+            ).id
+            check(try await refusals(form, centre), is: ["sender"])
+            var found: [[String]] = []
+            for name in ["ann", "ben"] {
+                let from = "Visit evil <\(name)@kund.example>"
+                let quiet = ["X-Auto-Response-Suppress: All"]
+                let id = try await centre.email(
+                    "Evil",
+                    from: from,
+                    subject: "Evil",
+                    headers: quiet,
+                    key: name
+                )
+                try await centre.email(
+                    "Evil",
+                    from: from,
+                    headers: ["In-Reply-To: <\(name)@kund.example>"]
+                )
+                try await expect(["Thanks"], on: id, centre)
+                found.append(try await refusals(id, centre))
+            }
+            check(found, is: [[], ["email_limit"]])
+            let email = try await outbox.email { $0.text.hasPrefix("Nudge") }
+            check((email.subject + email["To"] + email.text).lowercased(), lacks: "evil")
+        }
+    }
+
     @Test func aLiveChatsLinesRunATriggerOnceAndSendNoEmail() async throws {
         try await withOutbox { centre, node, _ in
             try await add("Thanks", centre) {

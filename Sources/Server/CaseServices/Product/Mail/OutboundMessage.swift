@@ -78,7 +78,10 @@ extension ReadOutboundMessage: ShardQuery {
         outbound.entry = entry
         // A stranger may have chosen the name as well as the address, which alone gets verified.
         let first = try shard.entries(of: id, limit: 1, includeStaff: false).first
-        if record.isUnverified || first?.event.isUnverified == true {
+        // Anybody can send an email in a stranger's name, and so make a trigger write to them.
+        let isToStranger = found.role == .system && record.channel == .email && record.answers == 0
+        if isToStranger { (outbound.subject, outbound.record.isUnverified) = ("", true) }
+        if outbound.record.isUnverified || first?.event.isUnverified == true {
             outbound.record.requester.name = ""
         }
         if case .repliesUnseen(let after, _) = found.event {
@@ -92,8 +95,6 @@ extension ReadOutboundMessage: ShardQuery {
             outbound.history = try history(for: outbound.recipient, of: outbound.record, shard)
         }
         // An acknowledgement repeats nothing, because the sender's address may be forged.
-        // Nor does a trigger's email that takes its place.
-        let isToStranger = found.role == .system && record.isUnverified && record.answers == 0
         if outbound.isAnswer, !isToStranger, outbound.forwarded == nil, outbound.history.isEmpty {
             let copy = copy > 0 ? outbound.recipient : nil
             outbound.answered = try answered(by: found, for: copy, of: outbound.record, shard)

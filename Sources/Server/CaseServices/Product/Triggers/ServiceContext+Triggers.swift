@@ -81,11 +81,15 @@ extension ServiceContext {
         if let reply = actions.email {
             let address = new.requester.email
             do {
-                let obstacle = try await countTriggerEmail(to: address, key: "", isOfNewCase: true)
+                // An address that was only typed gets its first email from an agent.
+                var obstacle: TriggerRefusal? = .sender
+                if !new.isUnverified {
+                    obstacle = try await countTriggerEmail(to: address, key: "", isUnanswered: true)
+                }
                 if let obstacle {
                     order.holdEmail(obstacle)
                 } else {
-                    let greeting = Greeting(new.isUnverified ? "" : new.requester.name)
+                    let greeting = Greeting(new.requester.name)
                     order.email =
                         await acknowledgementText(
                             reply.text,

@@ -207,8 +207,11 @@ struct TriggerRunner: Sendable {
             name = await context.profileDetails(of: record.requester.identity).name
             if name.isEmpty { name = record.requester.name }
         }
+        var greeting = Greeting(name)
+        // A stranger may have written an advertisement as the name. One word is too little for that.
+        if record.channel == .email, record.answers == 0 { greeting.name = greeting.firstName }
         let company = state.companyName(for: record.queue)
-        return reply.text(customer: Greeting(name), agent: company, number: record.number)
+        return reply.text(customer: greeting, agent: company, number: record.number)
     }
 
     /// Holds the order's email back unless its recipient may have one. `key` names the run within its
@@ -227,7 +230,8 @@ struct TriggerRunner: Sendable {
         let address = record.mailAddress ?? ""
         if let obstacle = try await context.countTriggerEmail(
             to: address,
-            key: "\(record.id) \(key)"
+            key: "\(record.id) \(key)",
+            isUnanswered: record.answers == 0
         ) {
             order.holdEmail(obstacle)
         }
@@ -305,18 +309,19 @@ extension TriggerOrder {
 
 extension ServiceContext {
     /// Counts a trigger's email against the limits of automatic emails. Returns the reason why it may
-    /// not leave, or nil. Only a new case's counts for the whole company, because anybody can create one.
+    /// not leave, or nil. Until a person has answered the case, it also counts for the whole company,
+    /// because anybody can write in a stranger's name.
     func countTriggerEmail(
         to address: String,
         key: String,
-        isOfNewCase: Bool = false
+        isUnanswered: Bool
     ) async throws -> TriggerRefusal? {
         let state = system.machine.state
         guard state.mailContext != nil, let uri = ContactURI.mail(address) else {
             return .noAddress
         }
         guard !state.isOwn(address: address) else { return .sender }
-        let isAllowed = try await allowsAcknowledgement(to: uri, key: key, forAll: isOfNewCase)
+        let isAllowed = try await allowsAcknowledgement(to: uri, key: key, forAll: isUnanswered)
         return isAllowed ? nil : .emailLimit
     }
 }
