@@ -47,7 +47,8 @@ extension Markdown {
     }
 
     /// Joins the lines of each paragraph, for a text whose author wraps them. In an article each line
-    /// end is a break, but elsewhere only one after two spaces or a backslash is.
+    /// end is a break, but elsewhere only one after two spaces or a backslash is. A table
+    /// that the parser takes for a paragraph, because its first two rows differ in width, is mended.
     package static func unwrapped(_ text: String) -> String {
         let source = Array(text.replacing("\r\n", with: "\n").utf8)
         let lines = source.split(separator: 10, omittingEmptySubsequences: false)
@@ -64,6 +65,10 @@ extension Markdown {
             let first = max(1, Int(cmark_node_get_start_line(node)))
             let own = lines.prefix(Int(cmark_node_get_end_line(node))).dropFirst(first - 1)
                 .drop { $0.drop(while: \.isBlank).first == 91 && $0.contains([93, 58]) }
+            if let padding = tablePadding(of: own.prefix(2)) {
+                edits.append(padding)
+                continue
+            }
             for (line, next) in zip(own, own.dropFirst()) {
                 guard line.last != 92, !line.suffix(2).elementsEqual([32, 32]),
                     ParserInput.anchors(endingLine: line).isEmpty,
@@ -73,6 +78,22 @@ extension Markdown {
             }
         }
         return replacing(edits, in: source)
+    }
+
+    private static func tablePadding(
+        of rows: ArraySlice<ArraySlice<UInt8>>
+    ) -> (range: Range<Int>, text: String)? {
+        guard rows.count == 2, let header = rows.first, let rule = rows.last,
+            rows.allSatisfy({ row in
+                row.first { !$0.isBlank } == 124 && row.last { !$0.isBlank } == 124
+            }),
+            rule.contains(45), rule.allSatisfy({ $0.isBlank || "|:-".utf8.contains($0) })
+        else { return nil }
+        let surplus =
+            rule.count { $0 == 124 } - header.count { $0 == 124 }
+            + header.ranges(of: [92, 124]).count
+        let end = surplus > 0 ? header.endIndex : rule.endIndex
+        return (end..<end, String(repeating: surplus > 0 ? " |" : " --- |", count: abs(surplus)))
     }
 
     /// Returns plain words as one line of Markdown that shows them.

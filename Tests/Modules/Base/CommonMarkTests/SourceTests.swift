@@ -31,6 +31,7 @@ import Testing
     @Test(arguments: [
         ("a\nb  \nc\\\nd", "a b  \nc\\\nd"), ("- a\n  b\n- c\n\n> d\n> e", "- a b\n- c\n\n> d e"),
         ("```\na\nb\n```", "```\na\nb\n```"), ("a|b\n-|-\nc|d", "a|b\n-|-\nc|d"),
+        ("|a|\n|-|-|\n|b|c|", "|a| |\n|-|-|\n|b|c|"), ("|a|b|\n|-|\n|c|", "|a|b|\n|-| --- |\n|c|"),
         ("[a]: b\n[c]: d\ne\nf", "[a]: b\n[c]: d\ne f"),
         ("a\nb\n|c|\n|-|\n|d|", "a\nb\n|c|\n|-|\n|d|"),
     ])
