@@ -5,7 +5,7 @@ extension Markdown {
         for token in tokens where line.utf8.count <= 8 * count {
             switch token {
             case .text(let text), .code(let text): line += text
-            case .codeBlock(let text): line += text + " "
+            case .codeBlock(let text, _): line += text + " "
             case .image(let name, let description): line += Self.placeholder(name, description)
             case .lineBreak, .close(.paragraph), .close(.heading), .close(.cell): line += " "
             default: break

@@ -28,8 +28,6 @@ extension Markdown {
         // The address of the open link.
         var link: String?
         let target = opensNewTab ? #" target="_blank""# : ""
-        // On an article's own page code scrolls sideways, which a keyboard must be able to do.
-        let preTag = hasAnchors ? #"<pre tabindex="0">"# : "<pre>"
         var html = ""
         // For each open list and quotation, whether its paragraphs go without tags.
         var isTight = [false]
@@ -82,8 +80,12 @@ extension Markdown {
             case .close(let element): html += "</\(element.tag)>"
             case .text(let text): html += Self.escapedHTML(text)
             case .code(let text): html += "<code>\(Self.escapedHTML(text))</code>"
-            case .codeBlock(let text):
-                html += "\(preTag)<code>\(Self.escapedHTML(text))</code></pre>"
+            case .codeBlock(let text, let language):
+                // On an article's own page a keyboard must be able to scroll code. The editor keeps
+                // the language.
+                let name = language.isEmpty ? "" : #" data-language="\#(language)""#
+                html += hasAnchors ? #"<pre tabindex="0"\#(name)>"# : "<pre>"
+                html += "<code>\(Self.escapedHTML(text))</code></pre>"
             case .image(let name, let description): html += image(name, description)
             case .lineBreak: html += "<br>"
             case .rule: html += "<hr>"

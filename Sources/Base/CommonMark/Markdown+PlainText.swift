@@ -37,7 +37,7 @@ struct PlainTextWriter {
         case .text(let words), .code(let words):
             write(words)
             linkText += words
-        case .codeBlock(let code):
+        case .codeBlock(let code, _):
             let lines = code.utf8.split(separator: 0x0A, omittingEmptySubsequences: false)
             for line in lines {
                 write(String(Substring(line)))

@@ -26,7 +26,7 @@ package struct Markdown: Sendable {
         case close(Element)
         case text(String)
         case code(String)
-        case codeBlock(String)
+        case codeBlock(String, language: String)
         case image(name: String, description: String)
         case articleImage(digest: String, description: String)
         /// An explicit `{#id}`.

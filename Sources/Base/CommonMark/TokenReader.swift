@@ -101,7 +101,9 @@ struct TokenReader {
             // One word after the fence names a language. More are the author's text.
             let info = ParserInput.restored(cmark_node_get_fence_info(node))
             let isText = isMessage && (info.utf8.contains(32) || text.isEmpty && !info.isEmpty)
-            tokens.append(.codeBlock(isText ? info + "\n" + text : text))
+            let word = info.utf8.prefix(32).prefix { $0.isLetterOrDigit || "+#-".utf8.contains($0) }
+            let language = String(decoding: word, as: UTF8.self)
+            tokens.append(.codeBlock(isText ? info + "\n" + text : text, language: language))
         case CMARK_NODE_SOFTBREAK, CMARK_NODE_LINEBREAK: tokens.append(.lineBreak)
         case CMARK_NODE_THEMATIC_BREAK: tokens.append(.rule)
         case CMARK_NODE_LINK: return appendBareAddress(node)

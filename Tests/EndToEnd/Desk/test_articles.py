@@ -9,8 +9,8 @@ from cluster import until
 from stage import PIXEL, paste
 
 # Most of this has no button.
-TEXT = "## Lamps\n\n### Red {#h_01}\n\n> Mind the `fuse`\n\n```\nreset  --all\n```\n\n3. One\n   - ~~Two~~\n\n___\n\n"
-TEXT += "{#fuses}\n\n| a | b |\n| --- | ---: |\n| **c**<br>d \\| e | [1](#h_01) |\n|  | 2 |\n\n- Off {#off}\n\nWait."
+TEXT = "## Lamps\n\n### Red {#h_01}\n\n> Mind the `fuse`\n\n```sh\nreset  --all\n```\n\n3. One\n   - ~~Two~~\n\n___\n\n"
+TEXT += "{#fuses}\n\n| a | b |\n| --- | ---: |\n| **c**<br>d \\| e | [1](#h_01) |\n|  | 2 |\n\n- [`https://a.se`](https://a.se) {#off}\n\nWait."
 
 
 def test_the_editor_damages_nothing_and_keeps_a_text_that_a_colleague_has_overtaken(floor, pictures):
@@ -23,14 +23,18 @@ def test_the_editor_damages_nothing_and_keeps_a_text_that_a_colleague_has_overta
     page.keyboard.press("End")
     page.keyboard.type("\nf")
     editor.press("Control+End")
-    page.keyboard.type("\n## Then\n- Change the **fuse**.")
+    page.keyboard.type("\n## Then\n- Change the **fuse**.\n\n")
+    page.get_by_role("button", name="Insert table or column").click()
+    page.keyboard.type("g")
+    page.get_by_role("button", name="Insert table or column").click()
     node.ctl("article", "set", "lamp", "--text", "Change the bulb.")
     page.locator("main button.primary").click()
     eva.see("Save again to replace their text", "#notice")
     pictures(eva, "article-editor")
     page.locator("main button.primary").click()
     eva.see("Version 3", ".versions")
-    assert node.ctl("article", "show", "lamp")[0]["text"] == TEXT.replace("| 2 |", "| 2 |\n| f |  |") + "\n\n## Then\n\n- Change the **fuse**."
+    added = "\n\n## Then\n\n- Change the **fuse**.\n\n| g |  |  |\n| --- | --- | --- |\n|  |  |  |"
+    assert node.ctl("article", "show", "lamp")[0]["text"] == TEXT.replace("| 2 |", "| 2 |\n| f |  |") + added
 
 
 def test_an_image_goes_from_the_editor_into_an_article_and_from_there_into_a_reply(floor, pictures):

@@ -71,6 +71,8 @@ struct RichText {
         ]
         if hasHeadings {
             buttons.append(button("heading", .heading, t("Heading"), "##"))
+            buttons.append(button("code", .code, t("Code block"), ""))
+            buttons.append(button("table", .table, t("Insert table or column"), ""))
             buttons.append(button("image", .image, t("Insert image"), ""))
         }
         return

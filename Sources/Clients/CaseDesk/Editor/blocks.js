@@ -2,7 +2,7 @@
 // enters an editor passes through both, so no pasted element or attribute ever reaches the page.
 //
 // A block is a line `{ runs }`, a heading `{ runs, level }`, a list `{ items, start }` whose items are arrays of blocks,
-// `{ quote }`, `{ code }`, `{ isRule }` or a table `{ rows, aligns, hasHeader }` whose cells are arrays of lines. A run is
+// `{ quote }`, `{ code, language }`, `{ isRule }` or a table `{ rows, aligns, hasHeader }` whose cells are arrays of lines. A run is
 // `{ text }` or `{ picture, alt }`, with the marks `bold`, `italic`, `strike`, `code` and `href`. In an article, a line, a
 // heading or a table may have `anchors`: the ids by which links lead to it.
 import { articleImageAt, sourceOf, takeSource } from "./pictures.js";
@@ -51,8 +51,8 @@ function marksOf(node, style, outer) {
   if (tag !== "a") return marks;
   const address = node.getAttribute("href"), text = node.textContent;
   const href = !outer.isPasted && /^#\S+$/.test(address) ? address : safeAddress(address);
-  // An address links by itself. As a link, it would keep its target when its words are changed.
-  const isOwnText = /^https?:\/\/|^www\.|@/.test(text) && ["", "http://", "mailto:"].some(start => start + text === href);
+  // An address links by itself, except in code. As a link, it would keep its target when its words are changed.
+  const isOwnText = !marks.code && !node.querySelector("code") && /^https?:\/\/|^www\.|@/.test(text) && ["", "http://", "mailto:"].some(start => start + text === href);
   // A path on a pasted page leads elsewhere from here.
   return isOwnText || outer.isPasted && href?.startsWith("/") ? marks : { ...marks, href };
 }
@@ -145,7 +145,8 @@ function read(root, outer, depth = 0) {
     if (tag === "blockquote" && mayNest) return add({ quote: read(node, marks, depth + 1) });
     // A pasted email's tables are mostly its layout.
     if (tag === "table" && mayNest && (!outer.isPasted || outer.keepsTables) && [...node.rows].some(row => row.cells.length)) return table(node, marks);
-    if (tag === "pre") return add({ code: read(node, { keepsSpace: true }, depthMax).map(block => block.code ?? textOf({ runs: [], ...block })).join("\n") });
+    if (tag === "pre") return add({ code: read(node, { keepsSpace: true }, depthMax).map(block => block.code ?? textOf({ runs: [], ...block })).join("\n"),
+      language: outer.isPasted ? undefined : node.dataset.language });
     if (/^h[1-6]$/.test(tag)) {
       endLine();
       if (outer.hasGaps && blocks.length && isBlank(blocks.at(-1))) blocks.pop();
@@ -179,14 +180,14 @@ function htmlOfRun({ text, picture, alt, href, ...marks }) {
   return href ? `<a href="${escaped(href)}">${html}</a>` : html;
 }
 
-function htmlOfBlock({ runs, level, items, start, quote, code, rows, aligns, hasHeader, anchors }) {
+function htmlOfBlock({ runs, level, items, start, quote, code, language, rows, aligns, hasHeader, anchors }) {
   const ids = anchors?.length ? ` data-anchors="${escaped(anchors.join(" "))}"` : "";
   const tag = level ? `h${level}` : "div", inner = blocks => htmlOf(trimmed(blocks), true) || "<br>";
   const cell = name => (lines, at) => `<${name}${aligns[at] ? ` align="${aligns[at]}"` : ""}>${inner(lines)}</${name}>`;
   if (rows) return `<table${ids}>${rows.map((cells, at) => `<tr>${cells.map(cell(hasHeader && !at ? "th" : "td")).join("")}</tr>`).join("")}</table>`;
   if (runs) return `<${tag}${ids}>${runs.map(htmlOfRun).join("") || "<br>"}</${tag}>`;
   if (quote) return `<blockquote>${inner(quote)}</blockquote>`;
-  if (!items) return code === undefined ? "<hr>" : `<pre>\n${escaped(code) || "<br>"}</pre>`;
+  if (!items) return code === undefined ? "<hr>" : `<pre${language ? ` data-language="${escaped(language)}"` : ""}>\n${escaped(code) || "<br>"}</pre>`;
   const list = items.map(item => `<li>${inner(item.filter((block, at) => !isBlank(block) || !item[at + 1]?.items))}</li>`).join("");
   return start === undefined ? `<ul>${list}</ul>` : `<ol start="${start}">${list}</ol>`;
 }

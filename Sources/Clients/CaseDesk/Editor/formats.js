@@ -4,7 +4,7 @@ import { safeAddress } from "./blocks.js";
 import { around, command, lineBefore, put, selectBack } from "./caret.js";
 
 const commands = { bold: "bold", italic: "italic", strike: "strikeThrough", bullets: "insertUnorderedList", numbers: "insertOrderedList" };
-const elements = { link: "a", bullets: "ul", numbers: "ol", quote: "blockquote", heading: "h1, h2, h3, h4, h5, h6" };
+const elements = { link: "a", bullets: "ul", numbers: "ol", quote: "blockquote", heading: "h1, h2, h3, h4, h5, h6", code: "pre", table: "table" };
 
 const isOn = (area, name) => elements[name] ? Boolean(around(area, elements[name])) : document.queryCommandState(commands[name]);
 
@@ -15,6 +15,8 @@ function format(editor, name) {
   if (name === "image") return editor.chooseImages();
   if (commands[name]) command(commands[name]);
   else if (name === "heading") command("formatBlock", isOn(area, name) ? "div" : "h2");
+  else if (name === "code") command("formatBlock", isOn(area, name) ? "div" : "pre");
+  else if (name === "table") isOn(area, name) ? addColumn(area) : addTable(area);
   else if (name === "quote") isOn(area, name) ? command("outdent") : command("formatBlock", "blockquote");
   else command(name);
   showFormats(editor);
@@ -106,6 +108,19 @@ export function leaveBlock({ area }) {
   block.after(make("div", {}, make("br")));
   getSelection().collapse(block.nextSibling, 0);
   return true;
+}
+
+function addTable(area) {
+  const before = new Set(area.querySelectorAll("table")), row = [[], []];
+  put([{ rows: [row, row], aligns: [], hasHeader: true }, { runs: [] }]);
+  const table = [...area.querySelectorAll("table")].find(table => !before.has(table));
+  if (table) getSelection().collapse(table.rows[0].cells[0], 0);
+}
+
+function addColumn(area) {
+  const { cellIndex } = around(area, "td, th") ?? {};
+  for (const { cells } of around(area, "table").rows) cells[cellIndex]?.after(make(cells[cellIndex].localName, {}, make("br")));
+  area.dispatchEvent(new InputEvent("input", { bubbles: true }));
 }
 
 // Enter at the end of a table's row adds a row, and in an empty row removes it and leads out of the table. No command does

@@ -122,11 +122,11 @@ function withAnchors(text, { anchors, rows }) {
 }
 
 // `isOther` selects the second mark of a list, which parts it from a list before it.
-function markdownOfBlock({ runs, level, items, start, quote, code }, isOther) {
+function markdownOfBlock({ runs, level, items, start, quote, code, language = "" }, isOther) {
   if (level) return `${"#".repeat(level)} ${inline(runs.map(run => ({ ...run, bold: undefined }))).replace(/#$/, "\\#")}`;
   if (runs) return inline(runs).replace(/^(?:>|#(?=#{0,5}(?: |$))|[-+](?= |$)|[-=](?=[-= ]*$))/, "\\$&").replace(/^(\d{1,9})([.)](?: |$))/, "$1\\$2");
   if (quote) return indented(write(quote), "> ", "> ");
-  if (!items) return code === undefined ? "___" : [fenceFor(code, 3), code.trimEnd(), fenceFor(code, 3)].join("\n");
+  if (!items) return code === undefined ? "___" : [fenceFor(code, 3) + language, code.trimEnd(), fenceFor(code, 3)].join("\n");
   const texts = items.map(item => write(item, true));
   return texts.slice(0, texts.findLastIndex(Boolean) + 1).map((text, at) => {
     const mark = start === undefined ? isOther ? "* " : "- " : `${start + at}${isOther ? ")" : "."} `;
@@ -140,7 +140,7 @@ function joined(blocks) {
   for (const block of blocks) {
     const last = result.at(-1);
     if (block.quote && last?.quote) result[result.length - 1] = { quote: [...last.quote, ...block.quote] };
-    else if (block.code !== undefined && last?.code !== undefined) result[result.length - 1] = { code: `${last.code}\n${block.code}` };
+    else if (block.code !== undefined && last?.code !== undefined) result[result.length - 1] = { ...last, code: `${last.code}\n${block.code}` };
     else result.push(block);
   }
   return result;

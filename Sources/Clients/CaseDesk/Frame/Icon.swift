@@ -10,7 +10,7 @@ enum Icon: String, CaseIterable {
     case search, plus, down, close, more, back, menu, check, move, up, undo, out, texts, merge,
         block
     // Writing
-    case bold, italic, list, numbers, quote, heading, link, image
+    case bold, italic, list, numbers, quote, heading, link, image, code, table
     // Navigation
     case filter, inbox, people, clock, dashboard, trend, gear, changes, person, book, at
     // Indicators
@@ -37,6 +37,8 @@ enum Icon: String, CaseIterable {
     private var drawing: String {
         switch self {
         case .clip: line("M11.5 5v5.5a3.5 3.5 0 0 1-7 0V4a2.2 2.2 0 0 1 4.4 0v6.3a1 1 0 0 1-2 0V5")
+        case .code: line("M5.5 4.5 2 8l3.5 3.5M10.5 4.5 14 8l-3.5 3.5")
+        case .table: line("M2 3h12v10H2zM2 6.5h12M2 9.75h12M8 3v10")
         case .image: line("M2 3h12v10H2zM2.5 11.5 6 8l3 3 2-2 2.5 2.5M10.5 6h.01")
         case .mail: line("M2 4.5h12v8H2zM2.5 5 8 9.2 13.5 5")
         case .chat:
