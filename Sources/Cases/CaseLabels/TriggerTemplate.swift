@@ -35,18 +35,28 @@ package enum TriggerTemplate: String, CaseIterable, Sendable {
     /// The saved replies that the triggers send. They must be added first.
     package func savedReplies(_ t: Language) -> [SavedReply] {
         guard self == .pendingReminders else { return [] }
-        let (name, number) = ("{first_name}", "{number}")
+        let (name, number) = ("{first_name}", "#{number}")
+        // Any reply can make a case pending, also "I will get back to you".
         let texts = [
             t(
-                "We wrote to you about case \(number). If you have anything to add, just reply to this email."
+                "We wrote to you about case \(number). If we asked you something, please reply to this email. If you are waiting for us, there is nothing you need to do."
             ),
             t(
-                "We have not heard from you about case \(number) for five days. If you still need help, just reply to this email."
+                "Case \(number) has been waiting for a few days. If we asked you something and you still need help, please reply to this email. If you are waiting for us, there is nothing you need to do."
             ),
         ]
         return zip(triggers(t), texts).map { trigger, text in
             SavedReply(name: trigger.savedReply, text: t("Hello \(name),") + "\n\n" + text)
         }
+    }
+
+    /// Returns a template's saved reply in another language. Nil for a text that somebody has written
+    /// or edited.
+    package static func translation(of text: String, into t: Language) -> String? {
+        let indexes = Language.all.compactMap { language in
+            pendingReminders.savedReplies(language).firstIndex { $0.text == text }
+        }
+        return indexes.first.map { pendingReminders.savedReplies(t)[$0].text }
     }
 
     /// `target` is the name of the queue or the webhook, for a template that has one.
@@ -59,9 +69,10 @@ package enum TriggerTemplate: String, CaseIterable, Sendable {
         case .badRating:
             return [Trigger(name: title(t), when: .rated, ratings: [1, 2], alertSupervisors: true)]
         case .cancellation:
-            // Customers write in English to any desk. An urgent case must not fall to high.
-            let own = t("cancel, cancellation", context: "trigger words").split(separator: ", ")
-            let words = Set(own.map { String($0) } + ["cancel"]).sorted()
+            // Customers write in any language. An urgent case must not fall to high.
+            let lists = Language.all.map { t in t("cancel, cancellation", context: "trigger words")
+            }
+            let words = Set(lists.flatMap { $0.split(separator: ", ") }.map { String($0) }).sorted()
             return [
                 Trigger(
                     name: title(t),
@@ -117,5 +128,13 @@ package enum TriggerTemplate: String, CaseIterable, Sendable {
         (webhook.name, webhook.url, webhook.format) = (t("Chat room"), url, .text)
         webhook.events = [WebhookEventType.triggered.rawValue]
         return webhook
+    }
+}
+
+extension Trigger {
+    /// True for a wait that does not say in which statuses. "Unassigned" says so, unless it emails.
+    package var lacksStatus: Bool {
+        runsOn == .timeInStatus && statuses.isEmpty
+            && (assignees != [Self.unassigned] || !savedReply.isEmpty)
     }
 }

@@ -15,7 +15,8 @@ import Testing
     /// The emails about one subject so far, in order, each by its kind.
     private func story(of subject: String, _ outbox: Outbox) throws -> [String] {
         let kinds = [
-            ("We have not heard", "5 days"), ("We wrote to you", "24 hours"),
+            ("Vi har skrivit till dig", "24 timmar"), ("for a few days", "5 days"),
+            ("We wrote to you", "24 hours"),
             ("We are waiting for your reply", "built-in"), ("That is all", "solution"),
             ("Which model", "question"), ("We have received", "acknowledgement"),
         ]
@@ -104,6 +105,26 @@ import Testing
             check(try story(of: "Supplier", outbox) + story(of: "Stolen", outbox), is: [])
             check(try await office.shown(silent)["status"], is: "pending")
             check(room.events.map { $0["data"]["case_id"].text }, is: [stolen, answering])
+        }
+    }
+
+    @Test func aSwedishCustomerIsRemindedInSwedishAndAWaitNeedsAStatus() async throws {
+        try await withOffice { office, node in
+            let outbox = try await office.openOutbox()
+            try await node.ctl("trigger template add pending-reminders")
+            try await node.ctl(
+                "trigger add Any --when time-in-status --hours 1 --add-tag old",
+                refuses: "trigger.statuses"
+            )
+            let text =
+                "Hej! Jag har inte fått min faktura och undrar om ni kan skicka den till mig igen."
+            let id = try await office.mail("Faktura", text: text)
+            try await node.ctl("case reply \(id) 'Which model is it?'", as: office.eva)
+            try await until("the question is delivered") { () -> Bool in
+                try await office.shown(id)["next_timer_at"] != .null
+            }
+            node.advance(by: .hours(25))
+            try await wait(for: ["question", "24 timmar"], about: "Faktura", outbox)
         }
     }
 

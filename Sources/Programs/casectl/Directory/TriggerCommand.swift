@@ -14,7 +14,7 @@ struct TriggerCommand: AsyncParsableCommand {
             EXAMPLES
               casectl trigger test --word stolen --word "charged twice"
               casectl trigger add Fraud --word stolen --priority urgent --add-tag fraud
-              casectl trigger add Stale --when time-in-status --hours 48 --add-tag stale
+              casectl trigger add Bad --when rated --if-rating 1 --alert-supervisors
               casectl trigger template add pending-reminders
               casectl trigger move Fraud 1
               casectl trigger set Fraud --disabled

@@ -109,6 +109,8 @@ struct Choice: Control {
     let options: [Field.Option]
     /// True if the labels are names, which are the same in every language.
     var hasNames = true
+    /// Stands beside the list.
+    var link: HTML?
 
     func html(_ field: Field) -> HTML {
         var field = field
@@ -116,6 +118,7 @@ struct Choice: Control {
         let value = field.form[field.name]
         let isListed = options.contains { $0.value == value }
         field.kind = .select(isListed ? options : [(value, value)] + options)
+        if let link { field.suffix = link }
         if hasNames { field.attributes = #"translate="no""# }
         return field.html
     }

@@ -1,8 +1,10 @@
 import CaseAPI
 import CaseDirectory
+import CaseLabels
 import CaseModel
 import Primitives
 import ShardRuntime
+import Translations
 
 /// Turns the triggers that match a stored case into one command, and proposes it.
 ///
@@ -64,7 +66,7 @@ struct TriggerRunner: Sendable {
         order.run.answersVersion = cause.version
         cause.dropOutdated(from: &order)
         if let reply = actions.email {
-            order.email = await text(of: reply, on: record, state)
+            order.email = try await text(of: reply, on: record, state)
             if state.withholdsMail(writtenAt: cause.event.at) {
                 order.holdEmail(.restored)
             } else if let obstacle = isChatLine ? .sender : cause.obstacleToEmail(on: record) {
@@ -133,7 +135,7 @@ struct TriggerRunner: Sendable {
         var order = TriggerOrder(actions, in: record.queue, state)
         order.run.waits = due.map(\.id)
         if let reply = actions.email {
-            order.email = await text(of: reply, on: record, state)
+            order.email = try await text(of: reply, on: record, state)
             // A customer who has taken another's place has read no question.
             if entries.changesCustomer(after: record.emailWaitSince ?? now) {
                 order.holdEmail(.outdated)
@@ -198,14 +200,26 @@ struct TriggerRunner: Sendable {
     }
 
     private func text(
-        of reply: SavedReply,
+        of saved: SavedReply,
         on record: CaseRecord,
         _ state: SystemState
-    ) async -> String {
-        var name = ""
+    ) async throws -> String {
+        var (reply, name, language) = (saved, "", "")
         if !record.isUnverified {
-            name = await context.profileDetails(of: record.requester.identity).name
+            let profile = await context.profileDetails(of: record.requester.identity)
+            (name, language) = (profile.name, profile.language)
             if name.isEmpty { name = record.requester.name }
+        }
+        // A template's text follows the customer's language, as the built-in reminder does.
+        if TriggerTemplate.translation(of: reply.text, into: .english) != nil {
+            if language.isEmpty, let shard = context.shard(of: record.id) {
+                let creation = try await context.query(ReadCreation(id: record.id), of: shard)
+                let details = creation?.new.firstMessage.interaction?.info ?? []
+                language = details.first { $0.name == "language" }?.value ?? ""
+            }
+            if let t = Language.named(language) {
+                reply.text = TriggerTemplate.translation(of: reply.text, into: t) ?? reply.text
+            }
         }
         var greeting = Greeting(name)
         // A stranger may have written an advertisement as the name. One word is too little for that.

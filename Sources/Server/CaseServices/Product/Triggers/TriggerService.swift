@@ -1,5 +1,6 @@
 import CaseAPI
 import CaseDirectory
+import CaseLabels
 import CaseModel
 import Primitives
 import RPC
@@ -17,7 +18,12 @@ struct TriggerService: Sendable {
 
     func register(in router: inout RPCRouter) {
         directory.put(&router, TriggersMethods.put) {
-            (trigger: Trigger) throws(WireError) -> Trigger in try checked(trigger)
+            (trigger: Trigger) throws(WireError) -> Trigger in
+            // Otherwise a reminder would also reach the customers of resolved cases.
+            guard !trigger.lacksStatus else {
+                throw .invalid("trigger.statuses", "is required with time-in-status")
+            }
+            return try checked(trigger)
         }
         directory.remove(&router, TriggersMethods.remove, .trigger)
         directory.list(

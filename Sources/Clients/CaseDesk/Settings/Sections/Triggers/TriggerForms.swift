@@ -54,6 +54,9 @@ extension TriggerPages {
         if hadStatuses, trigger.statuses.isEmpty {
             form.reject("statuses", t("Choose at least one value."))
         }
+        if trigger.lacksStatus {
+            form.reject("statuses", t("Choose the status in which the case waits."))
+        }
         if when == .updated, trigger.changes.isEmpty {
             form.reject("changes", t("Choose at least one value."))
         }
@@ -128,7 +131,7 @@ extension TriggerPages {
                 t("The message contains"),
                 \.words,
                 hint: t(
-                    "Words or phrases, separated by commas or lines. Any one is enough. Other forms of a word match too, unless it is in quotes. A new case's subject counts too."
+                    "Words or phrases, separated by commas or lines. Any one is enough. Other forms of a word match too, unless it is in quotes. The subject counts only when a case is created."
                 ),
                 invalid: t("Each word or phrase needs a letter or a digit.")
             ),
@@ -229,6 +232,9 @@ extension TriggerPages {
         let none: [Field.Option] = [("", t("None", context: "no value"))]
         let people = staff.filter { $0.role == .agent || $0.role == .supervisor }
         let texts: [Field.Option] = replies.filter { !$0.text.isEmpty }.map { ($0.name, $0.name) }
+        let newReply = url("/settings/saved-replies/new")
+        let write: HTML =
+            #"<a class="link" href="\#(newReply)" target="_blank">\#(t("Add saved reply"))</a>"#
         let receivers: [Field.Option] = webhooks.map { ($0, $0) }
         return fitted([
             Property(
@@ -256,10 +262,10 @@ extension TriggerPages {
             Property(
                 "saved-reply",
                 t("Email a saved reply to the customer"),
-                Choice(options: none + texts),
+                Choice(options: none + texts, link: write),
                 \.savedReply,
                 hint: t(
-                    "Write its text under Saved replies. For a new case, it replaces the acknowledgement."
+                    "For a new case, it replaces the acknowledgement."
                 )
             ),
             Property(
@@ -274,7 +280,9 @@ extension TriggerPages {
                 t("Notify a webhook"),
                 Choice(options: none + receivers),
                 \.webhook,
-                hint: t("For example a chat room. Admins add them under Webhooks.")
+                hint: t(
+                    "Admins add them under Webhooks. For a chat room, choose only the event “Notified by a trigger” there, or it gets every case."
+                )
             ),
             Property("alert-supervisors", t("Alert supervisors"), \.alertSupervisors),
             Property("no-acknowledgement", t("Send no acknowledgement"), \.noAcknowledgement),

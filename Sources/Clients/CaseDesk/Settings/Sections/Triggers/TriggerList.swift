@@ -65,11 +65,13 @@ struct TriggerList: Component {
             return joined(changes, " " + t("or", context: "trigger") + " ")
         case .timeInStatus:
             let count = Int(trigger.hours)
-            let time = bold(
-                trigger.businessHours
-                    ? t("\(count) business hour", "\(count) business hours", count: count)
-                    : t("\(count) hour", "\(count) hours", count: count)
-            )
+            var length = t("\(count) hour", "\(count) hours", count: count)
+            if trigger.businessHours {
+                length = t("\(count) business hour", "\(count) business hours", count: count)
+            } else if count > 24, count % 24 == 0 {
+                length = t("\(count / 24) day", "\(count / 24) days", count: count / 24)
+            }
+            let time = bold(length)
             guard let status = any(trigger.statuses.map { t.word(for: $0) }) else {
                 return t.markup("a case has had its status for \(time)")
             }

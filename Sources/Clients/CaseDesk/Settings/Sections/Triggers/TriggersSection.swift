@@ -35,6 +35,8 @@ struct TriggerPages: EntryPages {
 
     /// A trigger that began within this time was saved by the step that led to the list.
     private static let recentSeconds = 60.0
+    /// One step saves its triggers within this time of each other.
+    private static let stepMsMax: Int64 = 2_000
     /// A template has at most two triggers.
     private static let recentMax = 2
 
@@ -53,7 +55,9 @@ struct TriggerPages: EntryPages {
         guard query["saved"] == "yes" || query["restored"] == "yes" || query["step"] == "on" else {
             return pages
         }
-        let start = Int64((calls.session.now.timeIntervalSince1970 - recentSeconds) * 1_000)
+        let newest = pages.triggers.map(\.activeSince.rawValue).max() ?? 0
+        let recently = Int64((calls.session.now.timeIntervalSince1970 - recentSeconds) * 1_000)
+        let start = max(recently, newest - stepMsMax)
         let recent = pages.triggers.filter {
             $0.runsOn == .timeInStatus && !$0.disabled && $0.activeSince.rawValue > start
         }
