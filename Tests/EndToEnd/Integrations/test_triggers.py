@@ -144,6 +144,20 @@ def test_one_email_leaves_for_an_auto_responder_and_none_for_a_reply_that_waits_
     assert [entry["text"] for name in mails for entry in entries(name) if entry["field"] == "triggers"] == ["Remind"]
 
 
+def test_triggers_run_in_a_process_whose_kernel_timers_faketime_has_shifted(cluster):
+    def tags():
+        return Api(cluster, "sam")("Cases/Get", case_id=case)["tags"]
+
+    cluster.start([1], "--shards", "1")
+    cluster.add("sam", "--role", "supervisor")
+    case = Api(cluster, "sam").create()
+    add(cluster, "wait", when="time_in_status", hours=1, statuses=["new"], add_tags=["waited"])
+    cluster.stop(1)
+    shifted = cluster.shifted(days=2_000)
+    cluster.start([1], program=[*shifted[shifted.index("faketime"):], *CASENODE])
+    until("the wait ends", lambda: tags() == ["waited"])
+
+
 def test_a_restored_cluster_repeats_no_run_and_answers_new_changes(cluster):
     def runs():
         return [entry["text"] for entry in Api(cluster, "sam")("Cases/ListEntries", case_id=case)["entries"] if entry["field"] == "triggers"]

@@ -310,6 +310,18 @@ import Testing
         }
     }
 
+    @Test func aNewCaseThatTheAIAgentFindsUrgentIsUrgentForTriggers() async throws {
+        try await withOutbox { centre, node, _ in
+            try await node.ctl("queue set default --ai-agent")
+            try await add("All", centre) { ($0.channels, $0.note) = ([.email, .chat], "Seen") }
+            try await add("Urgent", centre) { ($0.priorities, $0.addTags) = ([.urgent], ["fire"]) }
+            let text = "This is urgent, nothing works."
+            for id in [try await centre.email(text), try await node.beginChat(text).id] {
+                check(try await runs(id, centre), is: ["All\nUrgent"])
+            }
+        }
+    }
+
     @Test func aLiveChatsLinesRunATriggerOnceAndSendNoEmail() async throws {
         try await withOutbox { centre, node, _ in
             try await add("Thanks", centre) {

@@ -141,6 +141,10 @@ struct ConversationLog {
                     lines += folded(steps) + folded([step], mark: mark)
                     if isFirstUnread { readUpTo = nil }
                     steps = []
+                } else if entry.role == .system, entry.triggerNames != nil {
+                    // A run begins a line of its own, or older events would hide it.
+                    lines += folded(steps)
+                    steps = [step]
                 } else {
                     steps.append(step)
                 }

@@ -3,6 +3,7 @@ import CaseDirectory
 import CaseModel
 import CaseRuntime
 import CaseStore
+import NIOCore
 import Primitives
 import RPC
 import RPCServer
@@ -42,6 +43,19 @@ extension ServiceContext {
     func queryAll<Query: ShardQuery>(_ query: Query) async throws -> [Query.Answer] {
         try await withCheckedThrowingContinuation { continuation in
             queryAll(query) { continuation.resume(with: $0) }
+        }
+    }
+
+    /// Sleeps on the event loop that also fires the cases' timers. Returns false if the task is cancelled.
+    ///
+    /// `Task.sleep` sets an absolute kernel timer, which never fires in a process whose clock a tool
+    /// such as faketime has shifted by more than the machine's uptime.
+    func sleep(for time: Duration) async -> Bool {
+        let timer = system.replica.eventLoop.scheduleTask(in: TimeAmount(time)) {}
+        return await withTaskCancellationHandler {
+            (try? await timer.futureResult.get()) != nil && !Task.isCancelled
+        } onCancel: {
+            timer.cancel()
         }
     }
 

@@ -35,15 +35,25 @@ extension ServiceContext {
             new.requester.name = await profileDetails(of: customer).name
         }
         if new.requester.name.isEmpty { new.requester.name = known.name }
-        let outcome = await runTriggers(on: &new, keeping: chosen, acknowledges: true)
+        let arrived = new
+        var outcome = await runTriggers(on: &new, keeping: chosen, acknowledges: true)
         let state = system.machine.state
         guard new.spam == nil, outcome.acknowledgement != .withheld, state.mailContext != nil,
             let uri = ContactURI.mail(new.requester.email),
             !state.isOwn(address: new.requester.email)
         else { return new }
         let question = NewCase.question(titled: new.title, new.firstMessage.text)
+        let routed = new.priority
         await consultAssistant(on: &new, saying: question, language: nil)
         if chosen.contains(.priority) { new.priority = given.priority }
+        outcome =
+            await rerunTriggersIfUrgent(
+                on: &new,
+                routed: routed,
+                arrived: arrived,
+                keeping: chosen,
+                acknowledges: true
+            ) ?? outcome
         // The system's own form may pass on any name, so the greeting takes only one word of it.
         var greeting = Greeting(new.requester.name)
         greeting.name = ""

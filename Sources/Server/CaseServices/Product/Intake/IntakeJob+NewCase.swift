@@ -67,11 +67,21 @@ extension IntakeJob {
         var chosen: ExplicitValues =
             isRoutedByAddress && sibling == nil && !isFollowUp ? [] : .queue
         if answersOurEmail { chosen.insert(.notSpam) }
-        let outcome = await context.runTriggers(on: &new, saying: contact.text, keeping: chosen)
+        let arrived = new
+        var outcome = await context.runTriggers(on: &new, saying: contact.text, keeping: chosen)
         if !isFollowUp, new.spam == nil {
             if acknowledgedAddress != nil, outcome.acknowledgement != .withheld {
                 let words = NewCase.question(titled: contact.topic, contact.text)
+                let routed = new.priority
                 await context.consultAssistant(on: &new, saying: words, language: contact.language)
+                outcome =
+                    await context.rerunTriggersIfUrgent(
+                        on: &new,
+                        routed: routed,
+                        arrived: arrived,
+                        saying: contact.text,
+                        keeping: chosen
+                    ) ?? outcome
             }
             new.acknowledgement = await acknowledgement(of: new, outcome.acknowledgement)
         }

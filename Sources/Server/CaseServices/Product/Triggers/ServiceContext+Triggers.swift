@@ -71,6 +71,28 @@ extension ServiceContext {
         return outcome
     }
 
+    /// Runs the triggers anew if the AI agent has found `new` urgent after them, so that they see that.
+    /// `arrived` is the case before any trigger. Returns nil if nothing has changed.
+    @discardableResult
+    func rerunTriggersIfUrgent(
+        on new: inout NewCase,
+        routed priority: Priority,
+        arrived: NewCase,
+        saying ownText: String? = nil,
+        keeping chosen: ExplicitValues = [],
+        acknowledges: Bool = false
+    ) async -> TriggerOutcome? {
+        guard new.priority == .urgent, priority != .urgent else { return nil }
+        new = arrived
+        new.priority = .urgent
+        return await runTriggers(
+            on: &new,
+            saying: ownText,
+            keeping: chosen.union(.priority),
+            acknowledges: acknowledges
+        )
+    }
+
     /// Returns the actions that the shard performs once it has the case. Nil if there are none.
     private func order(
         _ actions: TriggerActions,

@@ -63,7 +63,7 @@ final class TriggerWaitJob: Sendable {
         await withDiscardingTaskGroup { group in
             var (plan, version, wholeScanAt) = (Plan(), UInt64.max, Timestamp.zero)
             var leadsSince: Timestamp?
-            while await pause(Self.tick) {
+            while await context.sleep(for: Self.tick) {
                 let (state, now) = (context.system.machine.state, context.clock.now())
                 let set = context.compiledTriggers.current(in: state)
                 guard !set.waits.isEmpty, context.system.isLeader, !state.isOnHold,

@@ -147,10 +147,18 @@ extension VisitorService {
             )
             new.requester = old.requesterOfNewCase
             new.follow(old, state)
+            let arrived = new
             await context.runTriggers(on: &new, keeping: .queue)
             // A new question after "That helped" is for the AI agent again.
             if old.assignee == .assistant, ChatTitle.of(message.text) != nil {
+                let routed = new.priority
                 await context.consultAssistant(on: &new, saying: message.text, language: nil)
+                await context.rerunTriggersIfUrgent(
+                    on: &new,
+                    routed: routed,
+                    arrived: arrived,
+                    keeping: .queue
+                )
             }
             // A visitor may close their own case, so a follow-up counts as any new case does.
             new.spam = try await count(new, files: comment.attachments, as: scope, from: network)

@@ -107,7 +107,9 @@ struct VisitorService: Sendable {
             new.spam = admitted.spam ?? new.spam
             if !request.form {
                 let line = new.firstMessage
+                let routed = new.priority
                 await context.consultAssistant(on: &new, saying: line.text, language: line.language)
+                await context.rerunTriggersIfUrgent(on: &new, routed: routed, arrived: admitted.new)
             }
             var command = context.command(
                 Self.intake(isForm: request.form, from: network),

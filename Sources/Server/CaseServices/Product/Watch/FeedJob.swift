@@ -66,9 +66,12 @@ actor FeedJob: ShardListener {
     /// Runs until its task is cancelled.
     func run() async {
         await withDiscardingTaskGroup { group in
-            group.addTask { [alarms] in while await pause(Self.tick) { alarms.continuation.yield() }
+            group.addTask { [alarms, context] in
+                while await context.sleep(for: Self.tick) { alarms.continuation.yield() }
             }
-            group.addTask { while await pause(Self.saveInterval) { await self.save() } }
+            group.addTask { [context] in
+                while await context.sleep(for: Self.saveInterval) { await self.save() }
+            }
             for await _ in alarms.stream { beginSteps() }
         }
         isFollowing.store(false, ordering: .relaxed)
