@@ -19,7 +19,7 @@ YEAR_2200 = 7_258_118_400_000
 SHARED_BYTES_MAX = 1 << 20
 # The request that these calls may send as a whole is no larger than one of its fields.
 SMALL_CALLS = {("SearchPublicArticlesRequest", "query"), ("SearchPublicArticlesRequest", "page_token"), ("ListPublicArticlesRequest", "page_token"),
-               ("RescueFileRequest", "content")}
+               ("BrowsePublicArticlesRequest", "page_token"), ("RescueFileRequest", "content")}
 
 # A field, and a function that sets it in a request: to its limit, or with `beyond` to one more.
 Probe = collections.namedtuple("Probe", "field kind limit fill")
