@@ -169,6 +169,9 @@ def test_every_field_beyond_its_limit_is_refused_for_every_caller_and_reaches_no
                 code, message, detail = calls.error(method, request, token)
                 if code in (grpc.StatusCode.UNAUTHENTICATED, grpc.StatusCode.PERMISSION_DENIED) and who in ("stranger", "visitor", "intake"):
                     break  # The node does not read this caller's request.
+                if method.full_name == "casecluster.v1.HelpCenter.GetImage":  # Only the node's own web server may call it.
+                    assert code == grpc.StatusCode.UNAUTHENTICATED, who
+                    break
                 where = (who, method.full_name, probe.field, code, message)
                 if (method.input_type.name, probe.field) in SMALL_CALLS:
                     assert code == grpc.StatusCode.RESOURCE_EXHAUSTED, where
