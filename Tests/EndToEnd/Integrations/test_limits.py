@@ -173,6 +173,9 @@ def test_every_field_beyond_its_limit_is_refused_for_every_caller_and_reaches_no
                     assert code == grpc.StatusCode.UNAUTHENTICATED, who
                     break
                 where = (who, method.full_name, probe.field, code, message)
+                if method.full_name == "casecluster.v1.HelpCenter.GetImage":  # Only the node's own web server may call it.
+                    assert code == grpc.StatusCode.UNAUTHENTICATED, where
+                    continue
                 if (method.input_type.name, probe.field) in SMALL_CALLS:
                     assert code == grpc.StatusCode.RESOURCE_EXHAUSTED, where
                     continue
