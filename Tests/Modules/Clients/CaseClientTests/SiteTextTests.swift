@@ -146,6 +146,14 @@ import Testing
         }
     }
 
+    @Test func aColonNeedsNoQuotes() throws {
+        let settings = try FrontMatter(yaml: [
+            "title: Refunds: it's how", "draft: true # since: May", "questions:", "- Money: when?",
+        ])
+        #expect(settings["title"] == "Refunds: it's how" && settings["draft"] == "true")
+        #expect(settings.values["questions"] == ["Money: when?"])
+    }
+
     @Test func aliasBombsAndDeepNestingAreRefused() throws {
         let bomb = (1...40).map { "a\($0): &a\($0) [*a\($0 - 1), *a\($0 - 1)]" }
         for lines in [

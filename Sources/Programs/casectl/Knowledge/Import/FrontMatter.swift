@@ -28,7 +28,7 @@ struct FrontMatter {
     }
 
     init(yaml lines: [String]) throws(Failure) {
-        let text = Self.withoutRepeatedKeys(lines).joined(separator: "\n")
+        let text = Self.quotingColons(Self.withoutRepeatedKeys(lines)).joined(separator: "\n")
         func names(after sign: UInt8) -> [[UInt8]] {
             text.utf8.split(separator: sign, omittingEmptySubsequences: false).dropFirst()
                 .map { Array($0.prefix { $0.isAlphanumeric || $0 == 45 || $0 == 95 }) }
@@ -46,6 +46,25 @@ struct FrontMatter {
         } catch {
             let reason = "\(error)".prefix { $0 != "\n" }
             throw Failure(.badInput, "the front matter is not valid YAML: \(reason)")
+        }
+    }
+
+    /// Quotes the plain text in `title: Refunds: how`, which YAML refuses, and in a question such as
+    /// `- Refunds: how?`, which it would take for a mapping.
+    private static func quotingColons(_ lines: [String]) -> [String] {
+        var key: Substring = ""
+        return lines.map { line in
+            let isKey = line.first?.isLetter == true
+            if isKey { key = line.prefix { $0 != ":" } }
+            guard isKey || key == "questions" && line.trimmed.hasPrefix("- "),
+                let sign = line.firstIndex(of: isKey ? ":" : "-")
+            else { return line }
+            let value = line[sign...].dropFirst().trimmed
+            let plain = value.split(separator: " #").first ?? ""
+            guard value.utf8.first.map({ $0.isAlphanumeric || $0 > 127 }) == true,
+                (plain + " ").contains(": ")
+            else { return line }
+            return "\(line[...sign]) '\(value.replacing("'", with: "''"))'"
         }
     }
 
