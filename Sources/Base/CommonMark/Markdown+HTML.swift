@@ -13,6 +13,7 @@ extension Markdown {
     ///     and without `hasAnchors`, such a link is text.
     ///   - hasAnchors: Headings get an `id`, and each `{#id}` a `span`. Only for a page that shows no
     ///     other article, because an id must be unique.
+    /// - Returns: A fragment that is safe to put into a page.
     package func html(
         topHeading: Int = 2,
         opensNewTab: Bool = false,

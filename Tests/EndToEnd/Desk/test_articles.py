@@ -51,7 +51,8 @@ def test_an_image_goes_from_the_editor_into_an_article_and_from_there_into_a_rep
     expect(editor.locator("img")).to_have_count(2)
     with page.expect_file_chooser() as dialog:
         page.get_by_role("button", name="Insert image").click()
-    dialog.value.set_files([{"name": "the-fuse.png", "mimeType": "image/png", "buffer": pixel}, {"name": "a.png", "mimeType": "image/png", "buffer": b"<svg/>"}])
+    dialog.value.set_files([{"name": "the-fuse.png", "mimeType": "image/png", "buffer": pixel},
+                            {"name": "a.png", "mimeType": "image/png", "buffer": b"<svg/>"}])
     eva.see("An image must be a PNG", "rich-text")
     pictures(eva, "article-editor-images")
     page.get_by_role("button", name="Save", exact=True).click()
