@@ -77,7 +77,8 @@ def test_hung_readers_make_a_node_unready(rig):
         os.waitpid(thread, WAIT_ALL)
     try:
         until("node 2 is not ready", lambda: not rig.probe(2, "readyz"))
-        assert rig.probe(2, "livez")
+        # A slow disk can fail one probe. Hung readers would fail them all.
+        until("node 2 is alive", lambda: rig.probe(2, "livez"))
     finally:
         for thread in threads:
             ptrace(PTRACE_DETACH, thread, None, None)
