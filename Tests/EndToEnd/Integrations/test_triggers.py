@@ -153,7 +153,7 @@ def test_triggers_run_in_a_process_whose_kernel_timers_faketime_has_shifted(clus
     case = Api(cluster, "sam").create()
     add(cluster, "wait", when="time_in_status", hours=1, statuses=["new"], add_tags=["waited"])
     cluster.stop(1)
-    shifted = cluster.shifted(days=2_000)
+    shifted = cluster.shifted(days=29)  # More than most uptimes, and a node still trusts its clock.
     cluster.start([1], program=[*shifted[shifted.index("faketime"):], *CASENODE])
     until("the wait ends", lambda: tags() == ["waited"])
 

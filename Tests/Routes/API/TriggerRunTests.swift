@@ -313,6 +313,9 @@ import Testing
     @Test func aNewCaseThatTheAIAgentFindsUrgentIsUrgentForTriggers() async throws {
         try await withOutbox { centre, node, _ in
             try await node.ctl("queue set default --ai-agent")
+            try await centre.ctl(
+                "article add lamp --title 'The lamp' --text 'Tighten the bulb.' --public --ai-approved"
+            )
             try await add("All", centre) { ($0.channels, $0.note) = ([.email, .chat], "Seen") }
             try await add("Urgent", centre) { ($0.priorities, $0.addTags) = ([.urgent], ["fire"]) }
             let text = "This is urgent, nothing works."
