@@ -73,8 +73,8 @@ package final class SystemMachine: StoredMachine {
 
     package var time: Timestamp { version.state.now }
 
-    /// The last change of the members. A node that lost it in a power cut would take itself for the
-    /// only one, and lead without comparing its clock.
+    /// The last change among several members. A node that lost it in a power cut would take itself
+    /// for the only one, and lead without comparing its clock.
     package var urgentIndex: LogIndex { membersChangedAt.withLock { $0 } }
 
     package func encode(_ command: StampedSystemCommand, at: Timestamp) -> [UInt8] {
@@ -113,7 +113,8 @@ package final class SystemMachine: StoredMachine {
         try store.apply(batch)
         let next = Version(state: state, applied: applied)
         cell.withLock { $0 = next }
-        if state.members.map(\.member) != version.state.members.map(\.member) {
+        let members = state.members.map(\.member)
+        if members.count > 1, members != version.state.members.map(\.member) {
             membersChangedAt.withLock { $0 = applied.index }
         }
         notifyListeners(state)
