@@ -73,7 +73,7 @@ struct TriggerTest: Sendable {
     private func isMatch(_ record: CaseRecord) async throws -> Bool {
         let found: [Trigger]
         switch trigger.runsOn {
-        case .created: found = try await matchOnCreation(record)
+        case .created: return try await !matchOnCreation(record).isEmpty
         case .timeInStatus: found = matchOnTime(record)
         default: found = try await matchOnChanges(record)
         }
@@ -121,7 +121,8 @@ struct TriggerTest: Sendable {
         }
         // The stored values are those that the triggers of that day left, except the queue.
         let values = TriggerValues(new, by: record.firstWorker)
-        return found.filter { $0.accepts(values) }
+        found = found.filter { $0.accepts(values) }
+        return try await context.matchingCompany(found, of: new.requester)
     }
 }
 
