@@ -211,7 +211,7 @@ def test_200_triggers_cost_an_idle_node_under_two_percent_of_a_core(cluster, cas
         list(pool.map(create, [cases // 16] * 16))
     load()  # The search index catches up.
     without = load()
-    for number in range(200):
+    for number in range(199):  # A new desk has one, the spam filter.
         moment = {"when": "time_in_status", "hours": number + 1, "business_hours": number % 2 == 0} if number % 4 else {"when": "customer_replied"}
         add(cluster, f"t{number}", statuses=["new"], tags=[f"t{number}"], note="Look.", **moment)
     with_triggers = load()
