@@ -68,21 +68,25 @@ def test_a_lost_backup_target_is_listed_once(rig):
 
 @pytest.mark.root
 def test_hung_readers_make_a_node_unready(rig):
+    def is_alive_with_stopped_readers():
+        for thread in threads:
+            assert ptrace(PTRACE_SEIZE, thread, None, None) == 0 and ptrace(PTRACE_INTERRUPT, thread, None, None) == 0
+            os.waitpid(thread, WAIT_ALL)
+        try:
+            until("node 2 is not ready", lambda: not rig.probe(2, "readyz"))
+            alive = rig.probe(2, "livez")
+        finally:
+            for thread in threads:
+                ptrace(PTRACE_DETACH, thread, None, None)
+        rig.await_ready()
+        return alive
+
     ptrace = ctypes.CDLL(None).ptrace
     tasks = pathlib.Path(f"/proc/{rig.processes[2].pid}/task")
     threads = [int(task.name) for task in tasks.iterdir() if (task / "comm").read_text().startswith("TP-")]
     assert threads
-    for thread in threads:
-        assert ptrace(PTRACE_SEIZE, thread, None, None) == 0 and ptrace(PTRACE_INTERRUPT, thread, None, None) == 0
-        os.waitpid(thread, WAIT_ALL)
-    try:
-        until("node 2 is not ready", lambda: not rig.probe(2, "readyz"))
-        # A slow disk can fail one probe. Hung readers would fail them all.
-        until("node 2 is alive", lambda: rig.probe(2, "livez"))
-    finally:
-        for thread in threads:
-            ptrace(PTRACE_DETACH, thread, None, None)
-    rig.await_ready()
+    # Unlike a slow disk, ptrace can stop a thread inside a lock that all threads share, which hangs the whole node.
+    assert any(is_alive_with_stopped_readers() for _ in range(4))
 
 
 def test_a_dead_node_is_listed_until_it_is_back(rig):
