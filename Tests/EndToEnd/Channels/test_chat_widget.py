@@ -380,6 +380,26 @@ def test_a_chat_follows_its_person_and_nobody_else(node, browser, shop, sam):
     phone.open(f"{shop.address}/?identity={jwt(key)}").settle().has()
 
 
+def test_a_frame_that_loads_again_has_the_whole_time_to_report(browser, shop):
+    ann = Visitor(browser)
+    ann.context.add_init_script("addEventListener('message', event => window.isDeaf && event.stopImmediatePropagation())")
+    ann.page.clock.install(time=0)
+    ann.page.clock.pause_at(60)
+    ann.open(shop.address).settle()
+    ann.page.clock.run_for(2_000)
+    frame = ann.page.locator("casecluster-chat iframe").element_handle()
+    frame.evaluate("""frame => {
+        window.isDeaf = true;
+        window.loaded = new Promise(done => frame.addEventListener("load", () => done()));
+    }""")
+    inner(ann).evaluate("location.reload()")
+    ann.page.evaluate("loaded")
+    ann.page.clock.run_for(2_000)
+    assert frame.evaluate("frame => frame.isConnected")
+    ann.page.clock.run_for(1_000)
+    assert not frame.evaluate("frame => frame.isConnected")
+
+
 def test_a_page_has_one_widget_that_follows_it_and_asks_for_an_address_first(node, browser, shop, sam, relay):
     node.ctl("queue", "set", "default", "--address", "help@example.com")
     node.ctl("settings", "set", "email-relay", relay.url)
