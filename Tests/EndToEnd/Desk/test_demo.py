@@ -5,6 +5,7 @@ import pty
 import re
 import subprocess
 
+import pytest
 from playwright.sync_api import expect
 
 from cluster import BIN, ROOT, are_free
@@ -19,7 +20,10 @@ def test_the_demos_links_sign_in_and_ctrl_c_cleans_up(cluster, browser, pictures
     output = b""
     try:
         while b"Ctrl-C" not in output:
-            output += os.read(keyboard, 4096)  # Raises OSError if the demo has ended.
+            try:
+                output += os.read(keyboard, 4096)
+            except OSError:
+                pytest.fail(f"the demo has ended with:\n{output[-1_500:].decode(errors='replace')}", pytrace=False)
         outbox = pathlib.Path(re.search(r"Replies go to: +(\S+)", output.decode())[1])
         eva, mia = (Screen(browser, link) for link in re.findall(r"http\S+/signin#\S+", output.decode()))
         eva.page.locator("#cases li a", has_text="Warranty").click()
@@ -33,7 +37,8 @@ def test_the_demos_links_sign_in_and_ctrl_c_cleans_up(cluster, browser, pictures
         expect(visitor.get_by_role("listitem")).to_have_count(9)
         assert b"Why it was escalated" in output
         mia.see("Try with samples", "main")
-        assert outbox.is_dir()
+        emails = [file.read_bytes() for file in outbox.glob("*.eml")]
+        assert emails and not any(b"Re: bench" in email for email in emails)
         os.write(keyboard, b"\x03")
         assert demo.wait() == 0
     finally:
