@@ -9,6 +9,7 @@ import pytest
 from cluster import until
 
 PTRACE_DETACH, PTRACE_SEIZE, PTRACE_INTERRUPT, WAIT_ALL = 17, 0x4206, 0x4207, 0x4000_0000
+FUTEX_WAIT_ON_CONDITION = 0x189  # WAIT_BITSET, PRIVATE and CLOCK_REALTIME
 
 
 def expect(rig, *wanted):
@@ -68,25 +69,33 @@ def test_a_lost_backup_target_is_listed_once(rig):
 
 @pytest.mark.root
 def test_hung_readers_make_a_node_unready(rig):
-    def is_alive_with_stopped_readers():
+    def resume():
+        for thread in threads:
+            ptrace(PTRACE_DETACH, thread, None, None)
+
+    def stop():
+        """Stops the threads as a slow disk would, which blocks no other thread.
+
+        glibc keeps the waiters of a condition variable in two groups, on neighbouring words. If both groups have a stopped thread,
+        whoever signals waits for it. So does the node if a thread is stopped inside a lock."""
         for thread in threads:
             assert ptrace(PTRACE_SEIZE, thread, None, None) == 0 and ptrace(PTRACE_INTERRUPT, thread, None, None) == 0
             os.waitpid(thread, WAIT_ALL)
-        try:
-            until("node 2 is not ready", lambda: not rig.probe(2, "readyz"))
-            alive = rig.probe(2, "livez")
-        finally:
-            for thread in threads:
-                ptrace(PTRACE_DETACH, thread, None, None)
-        rig.await_ready()
-        return alive
+        calls = [[int(word, 0) for word in (tasks / f"{thread}/syscall").read_text().split()[1:3]] for thread in threads]
+        words = {word for word, _ in calls}
+        return all(operation == FUTEX_WAIT_ON_CONDITION and word + 4 not in words for word, operation in calls) or resume()
 
     ptrace = ctypes.CDLL(None).ptrace
     tasks = pathlib.Path(f"/proc/{rig.processes[2].pid}/task")
     threads = [int(task.name) for task in tasks.iterdir() if (task / "comm").read_text().startswith("TP-")]
     assert threads
-    # Unlike a slow disk, ptrace can stop a thread inside a lock that all threads share, which hangs the whole node.
-    assert any(is_alive_with_stopped_readers() for _ in range(4))
+    until("the readers are stopped while they all wait in one group", stop)
+    try:
+        until("node 2 is not ready", lambda: not rig.probe(2, "readyz"))
+        assert rig.probe(2, "livez")
+    finally:
+        resume()
+    rig.await_ready()
 
 
 def test_a_dead_node_is_listed_until_it_is_back(rig):
