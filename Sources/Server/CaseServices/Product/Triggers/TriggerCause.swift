@@ -90,19 +90,28 @@ struct TriggerCause {
     }
 }
 
-extension CaseVersion {
-    /// Groups history entries, which must be in ascending order, by their commands.
-    static func all(in entries: [HistoryEntry]) -> [CaseVersion] {
-        var versions: [CaseVersion] = []
-        for entry in entries {
-            if versions.last?.number != entry.version {
-                versions.append(CaseVersion(number: entry.version, at: entry.at, role: entry.role))
+extension ShardReader {
+    /// Reads the history after the entry with the number `after`, grouped by its commands.
+    func versions(of id: CaseID, after: UInt64, entriesMax: Int) throws -> [CaseVersion] {
+        var (versions, after, left) = ([CaseVersion](), after, entriesMax)
+        while left > 0 {
+            let page = try entries(of: id, after: after, limit: left, includeStaff: true)
+            guard let last = page.last else { break }
+            (after, left) = (last.number, left - page.count)
+            for entry in page {
+                if versions.last?.number != entry.version {
+                    versions.append(
+                        CaseVersion(number: entry.version, at: entry.at, role: entry.role)
+                    )
+                }
+                versions[versions.count - 1].events.append(entry.event)
             }
-            versions[versions.count - 1].events.append(entry.event)
         }
         return versions
     }
+}
 
+extension CaseVersion {
     fileprivate var isTriggerRun: Bool { events.first?.isTriggerRun == true }
 
     /// The events without those that triggers have added, as they do to a chat's first real line.
@@ -205,18 +214,7 @@ extension ReadTriggerChanges: ShardQuery {
     private func change(for item: FeedItem, in shard: ShardReader) throws -> Change? {
         guard item.profile == nil, item.version > 1, item.action != .runTriggers else { return nil }
         func versions(limit: Int) throws -> [CaseVersion] {
-            var entries: [HistoryEntry] = []
-            while entries.count < limit {
-                let page = try shard.entries(
-                    of: item.caseID,
-                    after: entries.last?.number ?? item.firstEntry - 1,
-                    limit: limit - entries.count,
-                    includeStaff: true
-                )
-                guard !page.isEmpty else { break }
-                entries += page
-            }
-            return CaseVersion.all(in: entries)
+            try shard.versions(of: item.caseID, after: item.firstEntry - 1, entriesMax: limit)
         }
         guard let own = try versions(limit: Int(item.entryCount)).first,
             own.triggerKinds?.isDisjoint(with: kinds) == false,

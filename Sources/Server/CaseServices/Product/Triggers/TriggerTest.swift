@@ -131,21 +131,10 @@ extension ReadLatestVersions: ShardQuery {
 
     func read(_ shard: ShardReader) throws -> [CaseVersion] {
         guard let id else { return [] }
-        let skipped = lastEntry - min(lastEntry, Self.entriesMax)
-        var entries: [HistoryEntry] = []
-        var after = skipped
-        while after < lastEntry {
-            let page = try shard.entries(
-                of: id,
-                after: after,
-                limit: Int(lastEntry - after),
-                includeStaff: true
-            )
-            entries += page
-            after = page.last?.number ?? lastEntry
-        }
+        let count = min(lastEntry, Self.entriesMax)
+        let versions = try shard.versions(of: id, after: lastEntry - count, entriesMax: Int(count))
         // The first version is the creation, or may be cut.
-        return CaseVersion.all(in: entries).dropFirst().map { version in
+        return versions.dropFirst().map { version in
             var short = version
             for (index, event) in version.events.enumerated() {
                 guard case .commentAdded(var message, let byThirdParty) = event else { continue }
