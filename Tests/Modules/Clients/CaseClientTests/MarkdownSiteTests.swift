@@ -66,6 +66,22 @@ import Testing
         } catch { return error.description }
     }
 
+    @Test func pagesInOtherFormatsAndUnreadableNavigationAreListed() throws {
+        try write([
+            "s/mkdocs.yml": "site_name: Lumen", "s/docs/start.md": "Plug it in.",
+            "s/docs/old.html": "<p>Old</p>", "s/docs/404.html": "", "s/docs/logo.png": "",
+            "s/docs/SUMMARY.md": String(repeating: "x", count: SiteFolder.pageBytesMax + 1),
+        ])
+        try Data([0x2F, 0xFF]).write(to: URL(filePath: "\(directory.path)/s/_redirects"))
+        let site = try site("s")
+        let notes = site.notes.map { "\($0.source.dropFirst(directory.path.count)): \($0.reason)" }
+        try #require(notes.count == 3, "\(notes)")
+        #expect(notes[0] == "/s/_redirects: is left out: line 1: is not UTF-8")
+        #expect(notes[1].hasPrefix("/s/docs/SUMMARY.md: is left out: "))
+        #expect(notes[2] == "/s/docs/old.html: is left out: is not Markdown")
+        #expect(site.refusals.isEmpty && site.articles.count == 1)
+    }
+
     @Test(arguments: ["s", "s/docs"])
     func docusaurusIsTheSameFromItsRootAndFromItsPages(path: String) async throws {
         try write([

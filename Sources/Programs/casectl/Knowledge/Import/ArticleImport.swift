@@ -36,6 +36,8 @@ protocol ArticleSource {
     var articles: [FoundArticle] { get }
     /// The files that could not be read.
     var refusals: [(source: String, reason: String)] { get }
+    /// The losses that belong to no article.
+    var notes: [(source: String, reason: String)] { get }
 
     /// Says where an address in an article leads. The address is not empty, and has no fragment.
     func target(of address: String, in article: Int) -> LinkTarget
@@ -44,6 +46,7 @@ protocol ArticleSource {
 
 extension ArticleSource {
     var refusals: [(source: String, reason: String)] { [] }
+    var notes: [(source: String, reason: String)] { [] }
 }
 
 /// Brings a source's articles into the knowledge base: gives them slugs, uploads their images, and
@@ -125,7 +128,7 @@ struct ArticleImport {
     mutating func run() async throws -> Tally {
         let named = articles.indices.filter { articles[$0].isNamed }
         var meter = ProgressMeter(isShown: Terminal.isWatched)
-        var (notes, refusals) = ([(source: String, reason: String)](), source.refusals)
+        var (notes, refusals) = (source.notes, source.refusals)
         // An error that ends the run must not swallow the report.
         defer {
             meter.end("imported")

@@ -11,6 +11,7 @@ struct MarkdownSite: ArticleSource {
 
     private(set) var articles: [FoundArticle] = []
     private(set) var refusals: [(source: String, reason: String)] = []
+    private(set) var notes: [(source: String, reason: String)] = []
     let folder: SiteFolder
     private let downloader: Downloader?
     private var pages: [SitePage] = []
@@ -87,6 +88,7 @@ struct MarkdownSite: ArticleSource {
         indexAddresses()
         arrange(sections: sections, links: followLinks())
         articles = pages.map(\.article)
+        notes = folder.ignored.sorted(by: <).map { (shown($0), "is left out: \($1)") }
         for found in articles where found.isNamed && !found.isDraft {
             let levels = found.change.category?.split(separator: Article.categorySeparator) ?? []
             for (depth, level) in levels.enumerated() {

@@ -2,7 +2,7 @@ import Glibc
 
 /// The folder of a static site, which may be a stranger's. The import reads all files through this
 /// type, and it reads none outside the site.
-struct SiteFolder {
+final class SiteFolder {
     enum Generator { case docusaurus, jekyll, gitBook, other }
 
     /// The starts of the names of configuration files, and the folders that can hold the pages.
@@ -24,14 +24,15 @@ struct SiteFolder {
     /// The files and folders of a generator's site that are no pages, in lower case.
     private static let skipped = [
         "_site", "_includes", "_layouts", "_partials", "_snippets", "assets", "404.md",
-        "summary.md",
-        "_sidebar.md", "_navbar.md",
+        "404.html", "summary.md", "_sidebar.md", "_navbar.md",
     ]
     /// Those that are none at the top of a repository.
     private static let skippedAtTop = [
         "vendor", "snippets", "contributing.md", "code_of_conduct.md", "license.md", "agents.md",
         "claude.md",
     ]
+    /// The endings of pages that generators publish, and that the import can't read.
+    private static let otherPages = [".html", ".htm", ".rst", ".adoc", ".textile", ".ipynb"]
     static let pageBytesMax = 512 << 10
     private static let depthMax = 12
     /// The number of levels above the named folder in which its site's configuration may lie.
@@ -48,6 +49,8 @@ struct SiteFolder {
     private(set) var configuration = FrontMatter()
     /// Docusaurus's `static`, if it lies beside a `docs` that was copied without its configuration.
     private var staticFolder: String?
+    /// The files that were left out although they matter to the site, each with the reason.
+    private(set) var ignored: [String: String] = [:]
 
     init(_ path: String) throws(Failure) {
         guard let real = Self.real(path) else { throw Failure(.notFound, "\(path): no such file") }
@@ -89,7 +92,7 @@ struct SiteFolder {
         pages = inner.first { $0.hasSuffix("/docs") || $0.hasSuffix("/content") } ?? folder
     }
 
-    private mutating func adopt(
+    private func adopt(
         _ site: (file: String, pages: String, kind: Generator),
         at top: String
     ) {
@@ -155,6 +158,9 @@ struct SiteFolder {
                 }
                 if !Files.isDirectory(path) {
                     if Self.isMarkdown(name) { paths.append(path) }
+                    if Self.otherPages.contains(where: lower.hasSuffix), Self.has(named, path) {
+                        ignored[path] = "is not Markdown"
+                    }
                 } else if let real = Self.real(path), real != path {
                     // A link within the site leads to pages that are found anyway, or in a circle.
                     if !Self.has(root, real) { refusals.append((path, "leads out of the site")) }
@@ -188,7 +194,16 @@ struct SiteFolder {
     }
 
     /// Reads a file that a site need not have.
-    func optionalLines(_ path: String) -> [String]? { try? lines(path) }
+    func optionalLines(_ path: String) -> [String]? {
+        guard Files.exists(path), !Files.isDirectory(path) else { return nil }
+        do {
+            return try lines(path)
+        } catch {
+            ignored[path] = error.description.replacing("\(path): ", with: "")
+                .replacing("\(path):", with: "line ")
+            return nil
+        }
+    }
 
     static func isMarkdown(_ path: String) -> Bool {
         [".md", ".markdown", ".mdx"].contains(where: path.lowercased().hasSuffix)
