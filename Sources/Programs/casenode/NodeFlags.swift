@@ -17,7 +17,7 @@ struct NodeFlags: ParsableArguments {
     @Option(help: NodeFlags.help("console-listen-host")) var consoleListenHost: String?
     @Option(help: NodeFlags.help("console-listen-port")) var consoleListenPort: String?
     @Flag(help: NodeFlags.help("console-plaintext")) var consolePlaintext = false
-    @Option(help: NodeFlags.help("public-url")) var publicURL: String?
+    @Option(help: NodeFlags.help("public-url")) var publicUrl: String?
     @Option(help: NodeFlags.help("trusted-proxies")) var trustedProxies: String?
     @Flag(help: NodeFlags.help("plaintext")) var plaintext = false
     @Option(help: NodeFlags.help("certificate")) var certificate: String?
