@@ -26,14 +26,19 @@ def test_the_editor_damages_nothing_and_keeps_a_text_that_a_colleague_has_overta
     page.keyboard.type("\n## Then\n- Change the **fuse**.\n\n")
     page.get_by_role("button", name="Insert table or column").click()
     page.keyboard.type("g")
-    page.get_by_role("button", name="Insert table or column").click()
+    for _ in range(2):
+        page.get_by_role("button", name="Insert table or column").click()
+    page.keyboard.press("Backspace")
+    page.keyboard.type("h")
+    for key in "Tab", "i", "Tab", "Backspace", "Tab", "l", "Tab", "Tab", "j", "Shift+Tab", "k":  # A column with words stays.
+        page.keyboard.press(key)
     node.ctl("article", "set", "lamp", "--text", "Change the bulb.")
     page.locator("main button.primary").click()
     eva.see("Save again to replace their text", "#notice")
     pictures(eva, "article-editor")
     page.locator("main button.primary").click()
     eva.see("Version 3", ".versions")
-    added = "\n\n## Then\n\n- Change the **fuse**.\n\n| g |  |  |\n| --- | --- | --- |\n|  |  |  |"
+    added = "\n\n## Then\n\n- Change the **fuse**.\n\n| g | h | i |\n| --- | --- | --- |\n|  | l | k |\n| j |  |  |"
     assert node.ctl("article", "show", "lamp")[0]["text"] == TEXT.replace("| 2 |", "| 2 |\n| f |  |") + added
 
 
@@ -50,15 +55,22 @@ def test_an_image_goes_from_the_editor_into_an_article_and_from_there_into_a_rep
     paste(page, f'<p>Then <img alt="this" src="data:image/png;base64,{PIXEL}"></p>', "Then")
     expect(editor.locator("img")).to_have_count(2)
     with page.expect_file_chooser() as dialog:
-        page.get_by_role("button", name="Insert image").click()
+        page.get_by_role("button", name="Insert or describe image").click()
     dialog.value.set_files([{"name": "the-fuse.png", "mimeType": "image/png", "buffer": pixel},
                             {"name": "a.png", "mimeType": "image/png", "buffer": b"<svg/>"}])
     eva.see("An image must be a PNG", "rich-text")
+    editor.locator("img").first.dblclick()
+    page.get_by_label("Describe the image").fill("A red lamp")
     pictures(eva, "article-editor-images")
+    page.keyboard.press("Enter")
+    editor.locator("img[alt=this]").click()
+    page.get_by_role("button", name="Insert or describe image").click()
+    expect(page.get_by_label("Describe the image")).to_have_value("this")
+    page.keyboard.press("Escape")
     page.get_by_role("button", name="Save", exact=True).click()
     expect(page.locator("main .prose img")).to_have_count(3)
     text = node.ctl("article", "show", "the-red-lamp")[0]["text"]
-    assert f"![this]({path})" in text and f"![the fuse]({path})" in text
+    assert all(f"![{words}]({path})" in text for words in ("A red lamp", "this", "the fuse"))
 
     node.ctl("article", "set", "the-red-lamp", "--public", "--question", "Why is the lamp red?")
     case, _ = floor.mail("Red lamp", text="Why is the lamp red?")

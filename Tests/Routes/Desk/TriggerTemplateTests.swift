@@ -221,6 +221,8 @@ import Testing
             for _ in 1...4 { try await admin.press(admin.find(".templates button")) }
             try await admin.press(admin.find(".templates button"), ["url": "chat"])
             admin.see(1, of: "#field-url-error")
+            try await admin.press(admin.find(".templates button"), ["url": "http://10.0.0.1/room"])
+            admin.see("Inställningar → Säkerhet", in: "#field-url-error")
             try await admin.press(
                 admin.find(".templates button"),
                 ["url": "https://192.0.2.1/room"]

@@ -48,7 +48,8 @@ struct RichText {
             data-bytes-max="\(ArticleImage.bytesMax)" data-uploading="\(t("Uploading the image…"))" \
             data-unfit="\(t("An image must be a PNG, JPEG, GIF or WebP file of at most \(size) MB."))" \
             data-full="\(t("There is no room for more images right now. Ask a supervisor."))" \
-            data-failed="\(t("The image could not be uploaded. Try again."))"
+            data-failed="\(t("The image could not be uploaded. Try again."))" \
+            data-description="\(t("Describe the image for people who can't see it"))"
             """
     }
 
@@ -73,7 +74,7 @@ struct RichText {
             buttons.append(button("heading", .heading, t("Heading"), "##"))
             buttons.append(button("code", .code, t("Code block"), ""))
             buttons.append(button("table", .table, t("Insert table or column"), ""))
-            buttons.append(button("image", .image, t("Insert image"), ""))
+            buttons.append(button("image", .image, t("Insert or describe image"), ""))
         }
         return
             #"<span class="formats" role="toolbar" aria-label="\#(t("Formatting"))">\#(buttons)</span>"#

@@ -12,7 +12,7 @@ function format(editor, name) {
   const { area, field } = editor;
   if (field.readOnly) return;
   if (name === "link") return askForLink(editor);
-  if (name === "image") return editor.chooseImages();
+  if (name === "image") return selectedImage(area) ? askForDescription(editor, selectedImage(area)) : editor.chooseImages();
   if (commands[name]) command(commands[name]);
   else if (name === "heading") command("formatBlock", isOn(area, name) ? "div" : "h2");
   else if (name === "code") command("formatBlock", isOn(area, name) ? "div" : "pre");
@@ -118,9 +118,38 @@ function addTable(area) {
 }
 
 function addColumn(area) {
-  const { cellIndex } = around(area, "td, th") ?? {};
-  for (const { cells } of around(area, "table").rows) cells[cellIndex]?.after(make(cells[cellIndex].localName, {}, make("br")));
+  const cell = around(area, "td, th");
+  if (!cell) return;
+  for (const { cells: { [cell.cellIndex]: left } } of cell.closest("table").rows) left?.after(make(left.localName, {}, make("br")));
+  getSelection().collapse(cell.nextElementSibling, 0);
   area.dispatchEvent(new InputEvent("input", { bubbles: true }));
+}
+
+const isVacant = part => !part.textContent.trim() && !part.querySelector("img");
+
+const goToEnd = cell => getSelection().collapse(cell, isVacant(cell) ? 0 : cell.childNodes.length);
+
+// In an article, Tab goes to a table's next cell, and adds a row after the last. An empty last row lets it leave. Returns
+// true if the cursor has moved.
+export function moveInTable(editor, step) {
+  const cell = around(editor.area, "td, th");
+  if (!cell || !("headings" in editor.dataset)) return false;
+  const cells = [...cell.closest("table").querySelectorAll("td, th")], next = cells[cells.indexOf(cell) + step];
+  if (!next && (step < 0 || isVacant(cell.parentNode))) return false;
+  goToEnd(next ?? cell);
+  return Boolean(next) || addRow(editor);
+}
+
+// Backspace in an empty column removes it, unless it is the only one. Returns true if it did.
+export function removeColumn({ area, field }) {
+  const cell = around(area, "td, th"), neighbor = cell?.previousElementSibling ?? cell?.nextElementSibling;
+  if (!neighbor || field.readOnly || !getSelection().isCollapsed) return false;
+  const column = [...cell.closest("table").rows].flatMap(row => row.cells[cell.cellIndex] ?? []);
+  if (!column.every(isVacant)) return false;
+  for (const part of column) part.remove();
+  goToEnd(neighbor);
+  area.dispatchEvent(new InputEvent("input", { bubbles: true }));
+  return true;
 }
 
 // Enter at the end of a table's row adds a row, and in an empty row removes it and leads out of the table. No command does
@@ -128,7 +157,7 @@ function addColumn(area) {
 export function addRow({ area }) {
   const row = around(area, "tr"), rest = getSelection().getRangeAt(0).cloneRange();
   if (!row || !rest.collapsed) return false;
-  const table = row.closest("table"), isEmpty = !row.textContent.trim() && !row.querySelector("img");
+  const table = row.closest("table"), isEmpty = isVacant(row);
   rest.setEndAfter(row);
   if (!isEmpty && (around(area, "td, th").nextElementSibling || String(rest).trim())) return false;
   const next = isEmpty ? make("div", {}, make("br")) : make("tr", {}, ...[...row.cells].map(({ align }) => make("td", { align }, make("br"))));
@@ -138,6 +167,30 @@ export function addRow({ area }) {
   area.dispatchEvent(new InputEvent("input", { bubbles: true }));
   return true;
 }
+
+// Images
+
+// Returns the image that is selected, if nothing else is.
+function selectedImage(area) {
+  const range = getSelection().getRangeAt(0), images = [...area.querySelectorAll("img")].filter(image => range.intersectsNode(image));
+  return images.length === 1 && !range.collapsed && !String(range) ? images[0] : null;
+}
+
+function askForDescription(editor, image) {
+  const { dataset, area } = editor;
+  ask(editor, make("input", { ariaLabel: dataset.description, value: image.alt }), words => () => {
+    image.alt = words;
+    area.dispatchEvent(new InputEvent("input", { bubbles: true }));
+  });
+}
+
+// Chromium puts the cursor beside an image that is clicked, and so offers no way to select it by pointing.
+for (const type of ["click", "dblclick"]) document.addEventListener(type, ({ target }) => {
+  if (!target.matches("rich-text[data-headings] img")) return;
+  const at = [...target.parentNode.childNodes].indexOf(target);
+  getSelection().setBaseAndExtent(target.parentNode, at, target.parentNode, at + 1);
+  if (type === "dblclick") format(editorOf(target), "image");
+});
 
 // Links
 
@@ -163,23 +216,35 @@ export function link(area, href) {
 
 function askForLink(editor) {
   const { dataset, area } = editor, old = around(area, "a");
-  const input = make("input", { ariaLabel: dataset.address, placeholder: dataset.address, value: old?.getAttribute("href") ?? "", inputMode: "url", autocomplete: "off" });
+  const input = make("input", { ariaLabel: dataset.address, value: old?.getAttribute("href") ?? "", inputMode: "url", autocomplete: "off" });
   // An article's editor offers the public articles, by their titles.
   if (document.getElementById("link-targets")) input.setAttribute("list", "link-targets");
+  const onLink = change => () => {
+    if (old) getSelection().selectAllChildren(old);
+    change();
+  };
+  const changeFor = typed => addressOf(typed) ? onLink(() => link(area, addressOf(typed))) : dataset.noAddress;
+  ask(editor, input, changeFor, old ? { [dataset.unlink]: onLink(() => command("unlink")) } : {});
+}
+
+// Shows a box with one field below the text. `changeFor` returns the change that a value asks for, or a sentence that
+// refuses it. `others` has more changes, by the labels of their buttons.
+function ask(editor, input, changeFor, others = {}) {
   const error = make("p", { className: "late", role: "alert" });
   function end(change) {
     editor.focus();
-    if (old && change) getSelection().selectAllChildren(old);
     change?.();
   }
   function apply() {
-    const href = addressOf(input.value.trim());
-    if (href) return end(() => link(area, href));
-    [error.textContent, input.ariaInvalid] = [dataset.noAddress, true];
+    const change = changeFor(input.value.trim());
+    if (typeof change !== "string") return end(change);
+    [error.textContent, input.ariaInvalid] = [change, true];
     input.focus();
   }
   const button = (label, onclick) => make("button", { type: "button", onclick }, label);
-  const box = make("div", { className: "link-box" }, input, button(dataset.apply, apply), old ? button(dataset.unlink, () => end(() => command("unlink"))) : "", error);
+  const more = Object.entries(others).map(([label, change]) => button(label, () => end(change)));
+  const caption = make("small", { className: "soft", ariaHidden: "true" }, input.ariaLabel);
+  const box = make("div", { className: "link-box" }, caption, input, button(editor.dataset.apply, apply), ...more, error);
   // Safari gives a pressed button no focus, so the box would close before the click.
   box.onmousedown = event => event.target === input || event.preventDefault();
   box.oninput = event => event.stopPropagation();

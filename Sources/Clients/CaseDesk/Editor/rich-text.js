@@ -7,7 +7,7 @@ import { make } from "../Components/strip.js";
 import { fetchWhole, track } from "../Frame/pending.js";
 import { blocksOfEditor, blocksOfPaste, blocksOfServer, htmlOf, isBlank, line, linesOf, safeAddress } from "./blocks.js";
 import { command, isCommanded, lineBefore, put, selectBack } from "./caret.js";
-import { addRow, formatByKey, formatTyped, leaveBlock, link, showFormats } from "./formats.js";
+import { addRow, formatByKey, formatTyped, leaveBlock, link, moveInTable, removeColumn, showFormats } from "./formats.js";
 import { addressesIn, markdownOf } from "./markdown.js";
 import { fileOf, isArticleImage, isPicture, load, namesIn, takeFile, upload } from "./pictures.js";
 
@@ -160,6 +160,7 @@ class RichText extends HTMLElement {
     const { key, ctrlKey, metaKey, altKey, shiftKey } = event;
     const step = (ctrlKey || metaKey) && !altKey && { z: shiftKey ? "Redo" : "Undo", y: ctrlKey && "Redo" }[key.toLowerCase()];
     if (/^(Arrow|Page|Home|End)/.test(key)) this.#lastChange = null;
+    if (key === "Backspace" && removeColumn(this) || key === "Tab" && moveInTable(this, shiftKey ? -1 : 1)) return event.preventDefault();
     if (!step) return formatByKey(this, event);
     event.preventDefault();
     // Chromium ends a run of typing whenever a script changes the page, as writing the textarea does. So its steps of one

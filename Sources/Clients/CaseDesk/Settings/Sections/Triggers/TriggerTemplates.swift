@@ -98,7 +98,9 @@ extension TriggerPages {
             } else if error.fieldName == "url", error.kind == .invalid {
                 form.reject(
                     "url",
-                    t("Enter a public link such as \("https://hooks.slack.com/services/…").")
+                    t(
+                        "Enter a public link such as \("https://hooks.slack.com/services/…"). To allow private networks, open Settings → Security."
+                    )
                 )
             } else {
                 form.reject(error)
