@@ -16,7 +16,8 @@ struct Casebench: AsyncParsableCommand {
             is measured at the caller for successful calls, including retries, in buckets 0.8 % \
             wide. Afterwards everything is read back. Each acknowledged comment must exist exactly \
             once, unaltered, at the version in its receipt and in its caller's order. A comment \
-            with an unknown outcome may exist at most once. On a mismatch the exit status is 1.
+            with an unknown outcome may exist at most once. On a mismatch, or if no call \
+            succeeds, the exit status is 1.
 
             A run creates its own team, queue, agents and tokens, and lifts the limits staff-rate \
             and requester-rate. It never removes cases: use a dedicated cluster.
@@ -294,6 +295,11 @@ extension BenchOptions {
             for finding in verification.findings { Self.say(finding) }
             if let json { try report.encoded().write(to: URL(fileURLWithPath: json)) }
             for client in clients { await client.shutdown() }
+            guard measured.contains(where: { $0.operations > 0 }) else {
+                let kinds = Set(measured.flatMap(\.errors.keys)).sorted().joined(separator: ", ")
+                Self.say("casebench: no call succeeded. The errors: \(kinds)")
+                throw ExitCode(1)
+            }
             guard verification.passed else { throw ExitCode(1) }
         } catch let error as CaseClientError {
             throw Self.exit(after: error)

@@ -35,6 +35,7 @@ def test_the_demos_links_sign_in_and_ctrl_c_cleans_up(cluster, browser, pictures
         expect(visitor.frame_locator("iframe").get_by_text("Hello! How can we help?")).to_be_visible()
         visitor.goto(re.search(r"http\S+/help(?= +\(help center)", output.decode())[0])
         expect(visitor.get_by_role("listitem")).to_have_count(9)
+        assert re.search(rb", [1-9]\d* acknowledged, 0 lost", output)
         assert b"Why it was escalated" in output
         mia.see("Try with samples", "main")
         emails = [file.read_bytes() for file in outbox.glob("*.eml")]
