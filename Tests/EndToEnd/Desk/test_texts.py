@@ -130,6 +130,7 @@ def test_typed_text_is_kept(floor, outbox):
     # The session ends while she writes.
     case, _ = floor.open("A late matter")
     field.fill("Careful words")
+    eva.settle()  # Until the encrypted copy is written there is only a plain one, which the sign-in page removes for privacy.
     eva.context.clear_cookies()
     eva.page.reload()
     eva.page.wait_for_url("**/signin*")
