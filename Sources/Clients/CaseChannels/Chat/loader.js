@@ -31,7 +31,7 @@ function start(node) {
     "m5 9 7 7 7-7",
   ]) add(icon, "path", { d, "fill-rule": "evenodd" }, "2000/svg");
   const badge = add(button, "b"), notice = add(root, "p", { role: "status" }), taken = new WeakSet();
-  let name, identity = "", isFromLine, frame, isAlive, isReady, isOpen = false, wantsFocus, unread, isActive, lang, tabs, unstored, patience;
+  let name, identity = "", isFromLine, frame, isAlive, isReady, isOpen = false, wantsFocus, unread, isActive, lang, tabs, unstored, timeout;
   root.adoptedStyleSheets = [sheet];
 
   // The mark makes the site's next page load the frame. It is "open" or "closed" while a chat goes on, and "forget"
@@ -77,8 +77,8 @@ function start(node) {
       wantsFocus ||= root.activeElement === frame;
       tell();
       // A frame that loads itself again has the whole time again. A new one would lose the values that it carries.
-      clearTimeout(patience);
-      patience = setTimeout(() => {
+      clearTimeout(timeout);
+      timeout = setTimeout(() => {
         if (isAlive || loaded !== frame) return;
         unload();
         if (tries) load(tries - 1);
