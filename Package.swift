@@ -495,7 +495,8 @@ if Context.environment["CASECLUSTER_FAULTS"] == "1" {
 // compiler spends: Mail, for one, would cost 90 s and save 55. Debug information costs a fifth of the
 // time, so it needs CASECLUSTER_DEBUG_INFO=1.
 let optimised: Set = [
-    "BinaryCoding", "CommonMark", "DiskSimulator", "HTMLSyntax", "Primitives", "WordMatch",
+    "BinaryCoding", "CaseJSON", "CommonMark", "DiskSimulator", "HTMLSyntax", "Primitives",
+    "RaftCore", "ReplicaDriver", "ReplicationLog", "Translations", "WebPages", "WordMatch",
 ]
 for target in package.targets where target.type != .system && target.type != .plugin {
     var flags =

@@ -77,7 +77,9 @@ package struct APISchema: Sendable {
 
     /// Reads the lines that `Protocol/Generator/json_table.py` writes.
     private init(_ table: String) {
-        for words in table.split(separator: "\n").map({ $0.split(separator: " ") }) {
+        // Every run of casectl reads the table, and bytes split much faster than characters.
+        for line in table.utf8.split(separator: UInt8(ascii: "\n")) {
+            let words = line.split(separator: UInt8(ascii: " ")).map { Substring($0) }
             switch words[0] {
             case "enum":
                 kinds[words[1]] = .enumeration(

@@ -38,6 +38,8 @@ final class RunningNode: Sendable {
         configuration.plaintext = true
         configuration.listenPort = 0
         configuration.shardCount = 2
+        // The smallest segments that take the largest commands. A node fills two at its start.
+        configuration.logSegmentBytes = 32 << 20
         change(&configuration)
         let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
         let node = try await Node.start(configuration, logFiles: files, logger: logger)
