@@ -53,8 +53,8 @@ def samples(node):
 def outbox(node, samples, relay):
     """The support queue sends email. Returns the relay's list of it."""
     node.ctl("queue", "set", "support", "--address", "support@example.com")
-    node.ctl("settings", "set", "email-relay", relay.url)
-    node.ctl("settings", "set", "public-url", node.address)
+    node.api("Cluster/SetSetting", name="email-relay", value=relay.url)
+    node.api("Cluster/SetSetting", name="public-url", value=node.address)
     return relay.mails
 
 

@@ -16,13 +16,13 @@ MAILS = [
 
 def furnish(node):
     """Adds the team and default queue "support", the agent Eva, the supervisor Sam, and four cases, of which the first is urgent."""
-    node.ctl("team", "add", "support")
-    node.ctl("queue", "set", "default", "--team", "support")
-    node.ctl("queue", "add", "support", "--team", "support")
-    node.ctl("settings", "set", "default-queue", "support")
-    node.ctl("agent", "add", "eva", "--team", "support", "--display-name", "Eva Lind")
-    node.ctl("agent", "add", "sam", "--team", "support", "--display-name", "Sam Holm", "--role", "supervisor")
-    sam = node.ctl("token", "issue", "sam")[0]["secret"]
+    node.api("Directory/PutTeam", team={"name": "support"})
+    for queue in (*node.api("Directory/ListQueues")["queues"], {"name": "support"}):
+        node.api("Directory/PutQueue", queue=queue | {"team": "support"})
+    node.api("Cluster/SetSetting", name="default-queue", value="support")
+    for name, display_name, role in (("eva", "Eva Lind", "agent"), ("sam", "Sam Holm", "supervisor")):
+        node.api("Directory/PutUser", user={"name": name, "display_name": display_name, "role": role, "teams": ["support"]})
+    sam = node.issue("sam")
     folder = pathlib.Path(tempfile.mkdtemp(dir=node.work))
     for number, (sender, subject, text) in enumerate(MAILS):
         (folder / f"{number}.eml").write_text(

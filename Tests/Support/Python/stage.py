@@ -1,5 +1,6 @@
 """A node, and people's browsers, for the desk's tests."""
 
+import contextlib
 import functools
 import pathlib
 import signal
@@ -10,6 +11,7 @@ import urllib.request
 from playwright.sync_api import expect
 
 from cluster import CASENODE, DESK, OPERATIONS, until
+from crm import Api
 
 # See the desk's pending.js. A page without the desk's script has settled when it has loaded.
 IS_SETTLED = """() => document.readyState === "complete"
@@ -76,14 +78,23 @@ class Node:
     def ctl(self, *words, token=None, given=None):
         return self.cluster.ctl(None, *words, f"--token={token or self.token}", nodes=[1], text=given)
 
+    def api(self, call, token=None, **fields):
+        """Calls the HTTP API. The fixtures use this, because a run of casectl costs many times as much."""
+        api = Api(self.cluster, None)
+        api.token = token or self.token
+        with contextlib.closing(api.connection):
+            return api(call, **fields)
+
+    def issue(self, name, **options):
+        return self.api("Directory/IssueToken", user=name, **options)["secret"]
+
     def calls(self):
         """The number of clients' calls that have ended, without streams."""
         lines = urllib.request.urlopen(f"http://{self.cluster.address(1, OPERATIONS)}/metrics").read().decode().splitlines()
         return sum(int(line.split()[-1]) for line in lines if line.startswith("casecluster_calls_total{") and "Watch" not in line)
 
     def link(self, name):
-        secret = self.ctl("token", "issue", name, "--single-use")[0]["secret"]
-        return f"{self.address}/signin#{secret}"
+        return f"{self.address}/signin#{self.issue(name, single_use=True)}"
 
 
 class Screen:
@@ -169,9 +180,9 @@ class Floor:
 
     def __init__(self, node, browser):
         self.node = node
-        node.ctl("agent", "add", "door", "--role", "intake")
+        node.api("Directory/PutUser", user={"name": "door", "role": "intake"})
         node.ctl("agent", "set", "eva", "--case-limit", "1000")
-        self.tokens = {name: node.ctl("token", "issue", name)[0]["secret"] for name in ("eva", "sam", "door")}
+        self.tokens = {name: node.issue(name) for name in ("eva", "sam", "door")}
         self.eva = Screen(browser, node.link("eva"))
         self.count = 0
 
