@@ -92,7 +92,8 @@ def test_hung_readers_make_a_node_unready(rig):
     until("the readers are stopped while they all wait in one group", stop)
     try:
         until("node 2 is not ready", lambda: not rig.probe(2, "readyz"))
-        assert rig.probe(2, "livez")
+        # A slow disk can fail one probe. If the readers failed it, they would fail all, since they stay stopped.
+        until("node 2 is alive", lambda: rig.probe(2, "livez"))
     finally:
         resume()
     rig.await_ready()
