@@ -14,7 +14,7 @@ from mailsystem import MailSystem, Relay  # noqa: E402
 from rig import Rig  # noqa: E402
 
 # Long tests that would otherwise come last, and keep one worker busy after the other has ended.
-EARLY = {"test_no_client_sees_an_upgrade_or_a_rollback", "test_the_demo_passes_its_own_checks"}
+EARLY = {"test_no_client_sees_an_upgrade_or_a_rollback", "test_a_named_second_is_restored_after_all_disks_are_lost[s3-200-30-3]"}
 
 
 def pytest_addoption(parser):

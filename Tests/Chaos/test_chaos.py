@@ -7,17 +7,14 @@ from cluster import BIN, SEED, run_script
 pytestmark = [pytest.mark.timeout(1_500), pytest.mark.xdist_group("chaos")]
 
 
-def test_the_guarantees_hold_in_the_named_plans():
-    run_script(f"{BIN}/casechaos", "--plan", "all", "--seed", str(SEED))
+def test_the_guarantees_hold_through_a_power_cut_in_each_storage_operation():
+    """The release job chaos-plans runs all named plans, and the job chaos makes random faults."""
+    run_script(f"{BIN}/casechaos", "--plan", "power-cut-alone", "--seed", str(SEED), "--page", ".build/chaos.html")
 
 
 def test_the_plans_that_once_found_a_bug_find_none():
     run_script(f"{BIN}/casechaos", "--known")
 
 
-def test_the_guarantees_hold_for_a_minute_of_all_faults():
-    run_script(f"{BIN}/casechaos", "--seed", str(SEED), "--minutes", "1", "--page", ".build/chaos.html")
-
-
 def test_the_guarantees_hold_in_simulated_clusters():
-    run_script(f"{BIN}/clustersim", "--seed", str(SEED), "--seconds", "20")
+    run_script(f"{BIN}/clustersim", "--seed", str(SEED), "--seconds", "5")

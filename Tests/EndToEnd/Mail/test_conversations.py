@@ -166,10 +166,8 @@ def mailroom(cluster):
         yield mailroom
 
 
-@pytest.mark.parametrize("conversations, kills", [
-    (20, 1),
-    pytest.param(1_000, 40, marks=[pytest.mark.release(job="conversations"), pytest.mark.timeout(3_600)]),
-])
+@pytest.mark.release(job="conversations")
+@pytest.mark.parametrize("conversations, kills", [(20, 1), pytest.param(1_000, 40, marks=pytest.mark.timeout(3_600))])
 def test_no_email_is_lost_or_on_two_cases(cluster, mailroom, conversations, kills):
     desk, done = Desk(cluster), threading.Event()
     mailroom.callback(desk.process.kill)

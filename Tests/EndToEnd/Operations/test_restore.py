@@ -79,7 +79,7 @@ def pool():
 
 
 @pytest.mark.parametrize("place, cases, rate, shards", [
-    ("directory", 200, 30, "3"),
+    pytest.param("directory", 200, 30, "3", marks=pytest.mark.release(job="restore")),
     pytest.param("s3", 200, 30, "3", marks=[pytest.mark.timeout(900)]),
     pytest.param("s3", 100_000, 500, "16", marks=[pytest.mark.release(job="restore"), pytest.mark.timeout(3_600)]),
 ], indirect=["place"])

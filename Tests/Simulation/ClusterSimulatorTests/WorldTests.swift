@@ -51,16 +51,24 @@ import Testing
     /// - 97: a node that is being replaced leads a shard but may no longer read the shard map.
     /// - 1_293: a node is assigned a shard while its disk is full.
     /// - 26: a stale read trusts heartbeats that have waited through a short pause.
-    ///
-    /// The other seeds exposed bugs in the simulator itself.
     @Test(
         .long,
         arguments: [
             UInt64(1_005_073_078), 279_763_956, 579_711_757, 280_584_184, 413_037_726,
-            231_139_045, 243_951_926, 969_339_521, 1_026_989_721,
-            318_024_680, 978, 2_781_928_693, 321_445_478, 902_092_033,
-            406_600_583, 97, 1_293, 424_704_527, 26,
+            2_781_928_693, 321_445_478, 97, 1_293, 26,
         ]
     )
     func regressionSeedsPass(seed: UInt64) throws { _ = try World(WorldOptions(seed: seed)).run() }
+
+    /// These seeds exposed bugs in the simulator itself, and none in the product.
+    @Test(
+        .release,
+        arguments: [
+            UInt64(231_139_045), 243_951_926, 969_339_521, 1_026_989_721, 318_024_680, 978,
+            902_092_033, 406_600_583, 424_704_527,
+        ]
+    )
+    func theSimulatorsOwnRegressionSeedsPass(seed: UInt64) throws {
+        _ = try World(WorldOptions(seed: seed)).run()
+    }
 }

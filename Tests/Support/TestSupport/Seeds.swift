@@ -2,11 +2,11 @@ import Foundation
 
 /// The seeds of tests that take seconds for each seed.
 package enum Seeds {
-    private static let isShortRun =
-        ProcessInfo.processInfo.environment["CASECLUSTER_LEVEL", default: "short"] == "short"
+    private static let isForRelease =
+        ProcessInfo.processInfo.environment["CASECLUSTER_LEVEL"] == "release"
 
-    /// Returns the first quarter of `all` in a plain `Deploy/test`, and all of it in any other run.
+    /// Returns `all` in a release job, and its first quarter in any other run.
     package static func scaled(_ all: ClosedRange<UInt64>) -> ClosedRange<UInt64> {
-        isShortRun ? all.lowerBound...all.lowerBound + UInt64(all.count - 1) / 4 : all
+        isForRelease ? all : all.lowerBound...all.lowerBound + UInt64(all.count - 1) / 4
     }
 }

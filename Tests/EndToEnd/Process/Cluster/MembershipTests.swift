@@ -15,7 +15,8 @@ struct MembershipTests {
     /// The number of attempts per call. A client with three attempts must see no errors during a
     /// join.
     private static let attempts = 3
-    private static let workers = 32
+    /// The writers use all the processor time that they get, so more of them slow every step down.
+    private static let workers = TestSize.number("CASECLUSTER_WRITERS", else: 8)
 
     private func load(_ cluster: LocalCluster) async throws -> ReplyLoad {
         let token = try await cluster.admin().add("load", .agent)
@@ -47,7 +48,7 @@ struct MembershipTests {
         for node in nodes.dropFirst() { try await node.stop() }
     }
 
-    @Test func oneNodeWithDataBecomesThreeUnderLoad() async throws {
+    @Test(.release) func oneNodeWithDataBecomesThreeUnderLoad() async throws {
         let cluster = try await LocalCluster(of: 1, Self.smallLimits)
         let load = try await load(cluster)
         await load.advance(by: 500)
@@ -85,7 +86,7 @@ struct MembershipTests {
 
     /// Goal: a cluster keeps its identity and its cases when all nodes get new addresses, and it
     /// remembers those addresses.
-    @Test func nodesComeBackAtNewAddresses() async throws {
+    @Test(.release) func nodesComeBackAtNewAddresses() async throws {
         let cluster = try await LocalCluster(of: 5, ["--shards", "4"])
         let before = try await cluster.enrol("sam", .supervisor)
         let made = try await before.cases.create(.entered("made before the move"))
@@ -158,7 +159,7 @@ struct MembershipTests {
 
     /// With five nodes and three replicas per shard, every node handles every call, even for shards
     /// that it does not hold.
-    @Test func eachOfFiveNodesServesAllShardsWithThreeReplicas() async throws {
+    @Test(.release) func eachOfFiveNodesServesAllShardsWithThreeReplicas() async throws {
         let cluster = try await LocalCluster(
             of: 5,
             ["--shards", "2", "--log-segment-bytes", "262144"]

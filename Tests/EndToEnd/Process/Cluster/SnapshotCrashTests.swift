@@ -33,7 +33,7 @@ struct SnapshotCrashTests {
     /// The number of kills at each step of the installation.
     static let rounds = TestSize.number("CASECLUSTER_SNAPSHOT_KILLS", else: 1)
 
-    @Test(arguments: [TestSize.seed])
+    @Test(.release, arguments: [TestSize.seed])
     func followerSurvivesKillsDuringSnapshotInstall(seed: UInt64) async throws {
         let scene = try await Scene(seed)
         let load = scene.load

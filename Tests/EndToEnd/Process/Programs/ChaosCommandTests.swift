@@ -21,7 +21,7 @@ struct ChaosCommandTests {
 
     /// Sends SIGINT while the nodes are under load, and expects an empty directory. It interrupts
     /// the second of two runs, to check that signal handling still works after the first.
-    @Test func interruptedRunCleansUp() async throws {
+    @Test(.release) func interruptedRunCleansUp() async throws {
         let directory = try TemporaryDirectory()
         let options = Command.options(
             "casechaos",

@@ -22,7 +22,7 @@ struct TimerTests {
     /// never early. This holds even if the coordinator is killed after closing 10% to 90% of them.
     /// Method: resolve the cases and stop all three nodes. Move the clock seven days ahead, when
     /// all cases are due, and restart the nodes.
-    @Test func eachCaseClosesOnceDespiteACoordinatorKill() async throws {
+    @Test(.release) func eachCaseClosesOnceDespiteACoordinatorKill() async throws {
         for _ in 0..<Self.attemptsMax where try await killsInTime() { return }
         Issue.record("each kill came too late to prove anything")
     }

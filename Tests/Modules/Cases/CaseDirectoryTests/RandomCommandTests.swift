@@ -1,6 +1,7 @@
 import CaseModel
 import DirectorySupport
 import Primitives
+import TestSupport
 import TestTraits
 import Testing
 
@@ -17,7 +18,7 @@ import Testing
     /// Method: apply random commands. Compare the results with a simple reference model
     /// (`NaiveDirectory`) and with a second replica. Occasionally reload the state from its rows
     /// before continuing.
-    @Test(arguments: UInt64(1)...24)
+    @Test(arguments: Seeds.scaled(1...24))
     func agreesWithANaiveDirectory(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         var cluster = TestCluster.founded(shards: 3)

@@ -1,5 +1,6 @@
 import Mail
 import Primitives
+import TestSupport
 import TestTraits
 import Testing
 
@@ -8,7 +9,7 @@ import Testing
 /// Method: apply seeded random damage to real and synthetic emails. A naive model decides which
 /// emails must be accepted.
 @Suite(.short) struct DamageTests {
-    @Test(arguments: UInt64(1)...32)
+    @Test(arguments: Seeds.scaled(1...32))
     func truncatedMailIsRefusedOnlyWithoutASender(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         for bytes in try mails() {
@@ -19,7 +20,7 @@ import Testing
         }
     }
 
-    @Test(arguments: UInt64(1)...32)
+    @Test(arguments: Seeds.scaled(1...32))
     func flippedBitsDoNotTrap(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         for bytes in try mails() + mails() {
@@ -34,7 +35,7 @@ import Testing
 
     /// Goal: an email with content yields a text or an attachment, even if its declared charset,
     /// encoding, type or disposition is wrong.
-    @Test(arguments: UInt64(1)...32)
+    @Test(arguments: Seeds.scaled(1...32))
     func mislabelledMailsKeepTheirContent(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         let labels = [
@@ -65,7 +66,7 @@ import Testing
 
     /// Random lines from several emails are combined. This produces nested boundaries, headers in
     /// bodies and incomplete encoded words.
-    @Test(arguments: UInt64(1)...32)
+    @Test(arguments: Seeds.scaled(1...32))
     func shuffledLinesDoNotTrap(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         let lines = try mails().flatMap {
@@ -82,7 +83,7 @@ import Testing
         }
     }
 
-    @Test(arguments: UInt64(1)...32)
+    @Test(arguments: Seeds.scaled(1...32))
     func noiseDoesNotTrap(seed: UInt64) {
         var random = SeededGenerator(seed: seed)
         for _ in 0..<16 {
