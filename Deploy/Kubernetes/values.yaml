@@ -1,7 +1,8 @@
 image:
-  # There is no public image: build Deploy/Container/Containerfile, and push it to your registry.
+  # A release publishes its image as ghcr.io/OWNER/REPOSITORY. Or build Deploy/Container/Containerfile, and push it to your registry.
   repository: localhost/casecluster
-  tag: latest
+  # Empty means the chart's version.
+  tag: ""
   pullPolicy: IfNotPresent
   pullSecrets: []
 

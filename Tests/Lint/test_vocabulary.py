@@ -1,4 +1,4 @@
-"""Keeps one word for one thing: the names that the change log calls old stay out of the code, the guide and the tests."""
+"""Keeps one word for one thing: former names stay out of the code, the guide and the tests."""
 import re
 
 import pytest
@@ -8,7 +8,7 @@ from cluster import ROOT
 FOLDERS = (".github", "Deploy", "Protocol", "Sources", "Tests")
 SUFFIXES = (".swift", ".proto", ".md", ".py", ".js", ".sh", ".po", ".yml", ".yaml", ".json", "")
 # These name the old words on purpose.
-EXEMPT = ("CHANGELOG.md", "test_vocabulary.py", "CasectlConventionTests.swift")
+EXEMPT = ("test_vocabulary.py", "CasectlConventionTests.swift")
 
 # Each old name, and the one to use. A name is found in each spelling: as_owner, as-owner, asOwner and AS_OWNER.
 NAMES = dict(pair.split("=") for pair in """
@@ -28,12 +28,12 @@ NAMES = dict(pair.split("=") for pair in """
 TYPED = {
     r"casectl (board|mail|reply)\b": "dashboard, email, saved-reply",
     r"casectl case (comment|take|survey|spam|tag|untag|raw|take-back|transfer-queue|transfer-agent|wait-external)(?![\w-])": "the action's word",
-    r"casectl (intake (mail|refused)|cluster nights|customer find|chat begin|article change)\b": "the change log's name",
-    r"(?<![\w-])--(owner|maximum|service-level|automatic|colour)(?![\w=-])": "the change log's option",
-    r"(?<![\w-])(desk-address|mail-(relay|rate|domains|forms|return-tags)|first-answer|next-answer)(?![\w-])": "the change log's setting",
+    r"casectl (intake (mail|refused)|cluster nights|customer find|chat begin|article change)\b": "the name in casectl's help",
+    r"(?<![\w-])--(owner|maximum|service-level|automatic|colour)(?![\w=-])": "--assignee, --case-limit, --sla-target, --ai-approved, --color",
+    r"(?<![\w-])(desk-address|mail-(relay|rate|domains|forms|return-tags)|first-answer|next-answer)(?![\w-])": "public-url, email-..., first-response, next-response",
     r"\b(schedule[-_]reply|(send|cancel)[-_]scheduled[-_]reply|unfit-change)\b": "send_later, send_now, cancel_send, invalid-change",
     r"casecluster_(mails?|night)_": "email, archive_run",
-    r"\b(Cases/(History|GetRaw|Upload|GetFile|Mails|RetryMails|Look)|Customers/(Change|Find)|Directory/(Board|Changes|Here))\b": "the change log's call",
+    r"\b(Cases/(History|GetRaw|Upload|GetFile|Mails|RetryMails|Look)|Customers/(Change|Find)|Directory/(Board|Changes|Here))\b": "the name in its .proto",
 }
 
 

@@ -45,7 +45,7 @@ volumes:
 {{- end }}
 
 {{- define "casecluster.container" -}}
-image: "{{ .Values.image.repository }}:{{ .Values.image.tag }}"
+image: "{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
 imagePullPolicy: {{ .Values.image.pullPolicy }}
 env: {{ toJson .Values.extraEnv }}
 resources: {{ toJson .Values.resources }}
