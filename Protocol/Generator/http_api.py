@@ -7,7 +7,7 @@ import reference_page
 from json_types import SERVICES, calls
 from swift_text import generated, source, write
 
-OPERATED = ["Cluster", "Backups", "Health"]
+OPERATED = ["Cluster", "Backups", "Storage", "Health"]
 # The services that an integrator needs first. The others follow by name.
 FIRST = ["Cases", "Customers", "Directory", "Webhooks"]
 

@@ -22,6 +22,7 @@ extension Problem {
         case .relay:
             t("The mailbox \(subject) sends no email, so replies wait")
         case .backup: t("The backup has a problem")
+        case .objectStorage: t("The object storage has a problem")
         case .disk:
             t("The disk of node \(node) is short of space")
         case .certificate:

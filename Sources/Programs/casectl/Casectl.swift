@@ -67,7 +67,8 @@ struct Casectl: AsyncParsableCommand {
             CommandGroup(
                 name: "Cluster",
                 subcommands: [
-                    ClusterCommand.self, BackupCommand.self, NodeCommand.self, ClockCommand.self,
+                    ClusterCommand.self, BackupCommand.self, StorageCommand.self, NodeCommand.self,
+                    ClockCommand.self,
                 ]
             ),
         ]

@@ -191,7 +191,7 @@ struct RestoreCommand: AsyncParsableCommand {
         var backup =
             saved
             ?? RescueFile.Backup(
-                BackupTarget(
+                StorageTarget(
                     endpoint: environment["AWS_ENDPOINT_URL"] ?? "",
                     region: environment["AWS_REGION"] ?? ""
                 ),

@@ -8,7 +8,7 @@ package struct RescueFile: Codable, Equatable, Sendable {
     package struct Backup: Codable, Equatable, Sendable {
         package var location, endpoint, region, accessKey, secret, sessionToken, key: String
 
-        package init(_ target: BackupTarget, secret: String, sessionToken: String, key: String) {
+        package init(_ target: StorageTarget, secret: String, sessionToken: String, key: String) {
             (location, endpoint, region, accessKey) = (
                 target.location, target.endpoint, target.region, target.accessKey
             )

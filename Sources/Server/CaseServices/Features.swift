@@ -22,6 +22,7 @@ package final class Features: Sendable {
         SingleSignOnService.name, VisitorService.name,
         CustomerService.name, HelpCenterService.name, ArticleService.name, SuggestionService.name,
         AssistantReportService.name, WebhookService.name, ImportService.name,
+        StorageService.name,
     ]
 
     package let backup: BackupJobs
@@ -205,6 +206,8 @@ package final class Features: Sendable {
         )
         BackupService(jobs: backup).register(in: &router)
         jobs.append { [backup] in await backup.run() }
+
+        StorageService(accounts: accounts).register(in: &router)
 
         let problems = ProblemReports(
             context: context,

@@ -143,15 +143,6 @@ extension AuthorizeRequest {
     }
 }
 
-extension BackupTarget {
-    public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.location.utf8.count, "location", max: 4096)
-        try LimitCheck.size(self.endpoint.utf8.count, "endpoint", max: 2048)
-        try LimitCheck.size(self.region.utf8.count, "region", max: 320)
-        try LimitCheck.size(self.accessKey.utf8.count, "access_key", max: 4096)
-    }
-}
-
 extension BeginImportRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.source.utf8.count, "source", max: 320)
@@ -1238,6 +1229,14 @@ extension SetSettingsRequest {
     }
 }
 
+extension SetStorageRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.message(self.target, "target")
+        try LimitCheck.size(self.secret.utf8.count, "secret", max: 4096)
+        try LimitCheck.size(self.sessionToken.utf8.count, "session_token", max: 16384)
+    }
+}
+
 extension SetUpRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
@@ -1284,6 +1283,15 @@ extension StartRequest {
         try LimitCheck.sizes(self.attachments, "attachments", max: 16384) { $0.utf8.count }
         try LimitCheck.size(self.language.utf8.count, "language", max: 1024)
         try LimitCheck.size(self.page.utf8.count, "page", max: 262144)
+    }
+}
+
+extension StorageTarget {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.location.utf8.count, "location", max: 4096)
+        try LimitCheck.size(self.endpoint.utf8.count, "endpoint", max: 2048)
+        try LimitCheck.size(self.region.utf8.count, "region", max: 320)
+        try LimitCheck.size(self.accessKey.utf8.count, "access_key", max: 4096)
     }
 }
 

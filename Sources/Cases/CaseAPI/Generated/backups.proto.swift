@@ -23,9 +23,9 @@ public enum RestoreStage: UInt8, ProtoEnumeration {
     }
 }
 
-/// The place where a backup is kept.
-public struct BackupTarget: Hashable, Sendable, ProtoMessage {
-    /// `s3://BUCKET/FOLDER`, or the absolute path of a directory that all nodes see.
+/// The place that keeps a backup, or the object storage.
+public struct StorageTarget: Hashable, Sendable, ProtoMessage {
+    /// `s3://BUCKET/FOLDER`. For a backup, also the absolute path of a directory that all nodes see.
     public var location: String
     /// The S3 server's URL. Null means Amazon's server for the region.
     public var endpoint: String
@@ -75,7 +75,7 @@ public struct BackupTarget: Hashable, Sendable, ProtoMessage {
 /// The place and the options of a backup.
 public struct CreateBackupRequest: Hashable, Sendable, CallMessage {
     /// The place that keeps the backup.
-    public var target: BackupTarget = .init()
+    public var target: StorageTarget = .init()
     /// The secret of the S3 access key.
     public var secret: String = ""
     /// The backup's encryption key, as 64 hexadecimal digits. If it is empty, see `encrypt`.
@@ -101,7 +101,7 @@ public struct CreateBackupRequest: Hashable, Sendable, CallMessage {
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        if let value: BackupTarget = try reader.optional(1) { self.target = value }
+        if let value: StorageTarget = try reader.optional(1) { self.target = value }
         self.secret = try reader.plain(2)
         self.key = try reader.plain(3)
         self.keepMs = try reader.plain(4)
@@ -157,6 +157,8 @@ public struct BackupDrill: Hashable, Sendable, ProtoMessage {
     public var foundDamage: Bool
     /// Names the missing spare objects that the drill wrote. A crash leaves them out.
     public var completed: String
+    /// The number of objects in the object storage that match their digests.
+    public var objects: UInt64
 
     public init(
         startedAt: Timestamp = .zero,
@@ -165,7 +167,8 @@ public struct BackupDrill: Hashable, Sendable, ProtoMessage {
         cases: UInt64 = 0,
         error: String = "",
         foundDamage: Bool = false,
-        completed: String = ""
+        completed: String = "",
+        objects: UInt64 = 0
     ) {
         self.startedAt = startedAt
         self.finishedAt = finishedAt
@@ -174,9 +177,11 @@ public struct BackupDrill: Hashable, Sendable, ProtoMessage {
         self.error = error
         self.foundDamage = foundDamage
         self.completed = completed
+        self.objects = objects
     }
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(8, self.objects)
         writer.plain(7, self.completed)
         writer.plain(6, self.foundDamage)
         writer.plain(5, self.error)
@@ -194,6 +199,7 @@ public struct BackupDrill: Hashable, Sendable, ProtoMessage {
         self.error = try reader.plain(5)
         self.foundDamage = try reader.plain(6)
         self.completed = try reader.plain(7)
+        self.objects = try reader.plain(8)
     }
 
     public static func == (left: Self, right: Self) -> Bool {
@@ -204,10 +210,11 @@ public struct BackupDrill: Hashable, Sendable, ProtoMessage {
         guard left.error.hasSameBytes(as: right.error) else { return false }
         guard left.foundDamage == right.foundDamage else { return false }
         guard left.completed.hasSameBytes(as: right.completed) else { return false }
+        guard left.objects == right.objects else { return false }
         return true
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "started_at", 2: "finished_at", 3: "shards", 4: "cases", 5: "error", 6: "found_damage", 7: "completed"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "started_at", 2: "finished_at", 3: "shards", 4: "cases", 5: "error", 6: "found_damage", 7: "completed", 8: "objects"] }
 }
 
 /// The reason why a node can't write to the backup.
@@ -247,7 +254,7 @@ public struct BackupProblem: Hashable, Sendable, ProtoMessage {
 /// The state of the backup.
 public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
-        internal var target: BackupTarget?
+        internal var target: StorageTarget?
         internal var encrypted: Bool = false
         internal var keepMs: Int64 = 0
         internal var requestedAtMs: Int64 = 0
@@ -311,7 +318,7 @@ public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
     var box: Box<Fields>
 
     /// The place that keeps the backup. Null if the cluster has none.
-    public var target: BackupTarget? {
+    public var target: StorageTarget? {
         get { box.value.target }
         _modify { Box.makeUnique(&box); yield &box.value.target }
     }

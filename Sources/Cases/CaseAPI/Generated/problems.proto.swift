@@ -28,6 +28,8 @@ public enum ProblemKind: UInt8, ProtoEnumeration {
     case languageModel = 10
     /// A webhook's events can't be delivered, and wait. The subject is its name.
     case webhook = 11
+    /// The bucket of the object storage can't be used, so older files can't be downloaded.
+    case objectStorage = 12
     /// A node has a damaged file, or rows that differ from those of the other replicas. The subject
     /// lists the groups. The node is 0 if no majority shows which replica is right.
     case damagedData = 15
@@ -52,6 +54,7 @@ public enum ProblemKind: UInt8, ProtoEnumeration {
         case .embeddings: "embeddings"
         case .languageModel: "language-model"
         case .webhook: "webhook"
+        case .objectStorage: "object-storage"
         case .damagedData: "damaged-data"
         case .suspendedCases: "suspended-cases"
         case .webhookSetAside: "webhook-set-aside"

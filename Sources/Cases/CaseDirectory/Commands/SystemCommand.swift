@@ -27,7 +27,7 @@ package enum SystemAccess {
         case .addMember, .updateMember, .drainMember, .removeMember, .replaceMember, .setSettings,
             .raiseClusterVersion, .issueToken, .revokeToken, .putBackup, .stopBackup, .requestDrill,
             .openCluster, .decommissionMember, .readmitMember, .skipEvent, .rotateTokenKey,
-            .requestVerification, .requireSingleSignOn:
+            .requestVerification, .requireSingleSignOn, .putStorage, .stopStorage:
             entry.isAdmin
         case .beginImport: entry.isAdmin && role == .supervisor
         case .setPresence(let subject, _):

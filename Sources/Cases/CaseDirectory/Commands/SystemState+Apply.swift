@@ -196,6 +196,8 @@ extension SystemState {
         case .skipEvent(let id, let name): try skip(event: id, ofWebhook: name)
         case .putBackup(let plan): put(plan)
         case .stopBackup: stopBackup()
+        case .putStorage(let record): try put(record)
+        case .stopStorage: stopStorage()
         case .reportBackup(let problem): try report(problem)
         case .reportProblems(let node, let problems): try report(problems, of: node)
         case .requestVerification: requestVerification()

@@ -193,6 +193,9 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     /// admin opens that cluster. This command is applied offline and never goes through Raft.
     case restore(Restoration, clusterID: [UInt8], members: [Member], keepsTokens: Bool)
     case openCluster(sendsWaiting: Bool)
+    /// Sets the object storage's bucket, or its credentials. Another bucket is refused while files move.
+    case putStorage(StorageRecord)
+    case stopStorage
     /// A node replaces the list of the problems that only it can see.
     case reportProblems(NodeID, [Problem])
     /// Asks the coordinator to repair damaged files and to compare the replicas now.
@@ -278,6 +281,8 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case .reportDrill: 38
         case .restore: 39
         case .openCluster: 40
+        case .putStorage: 44
+        case .stopStorage: 45
         case .reportProblems: 41
         case .requestVerification: 75
         case .reportDamage: 76
@@ -437,6 +442,11 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             let end = writer.count
             writer.plain(1, value1)
             writer.nest(40, since: end)
+        case .putStorage(let value44):
+            writer.put(44, value44)
+        case .stopStorage:
+            let end = writer.count
+            writer.nest(45, since: end)
         case .reportProblems(let value1, let value2):
             let end = writer.count
             writer.repeated(2, value2)
@@ -651,6 +661,13 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             self = .openCluster(sendsWaiting: try reader.plain(1))
             try reader.leave(outer)
             try reader.advance()
+        case 44:
+            self = .putStorage(try reader.take())
+        case 45:
+            let outer = try reader.enter()
+            self = .stopStorage
+            try reader.leave(outer)
+            try reader.advance()
         case 41:
             let outer = try reader.enter()
             self = .reportProblems(try reader.plain(1), try reader.repeated(2))
@@ -771,6 +788,7 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case (.reportDrill(let left38), .reportDrill(let right38)): return left38 == right38
         case (.restore(let left1, let left2, let left3, let left4), .restore(let right1, let right2, let right3, let right4)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4
         case (.openCluster(let left1), .openCluster(let right1)): return left1 == right1
+        case (.putStorage(let left44), .putStorage(let right44)): return left44 == right44
         case (.reportProblems(let left1, let left2), .reportProblems(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.reportDamage(let left1, let left2, let left3), .reportDamage(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
         case (.finishVerification(let left77), .finishVerification(let right77)): return left77 == right77

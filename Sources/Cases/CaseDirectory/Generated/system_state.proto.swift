@@ -28,6 +28,7 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
     case provider(EmailProviderRecord)
     case backup(BackupRecord)
     case restoration(Restoration)
+    case storage(StorageRecord)
     case verification(Verification)
     case widget(WidgetRecord)
     case blockedSender(BlockedSender)
@@ -69,6 +70,7 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
         case .provider: 18
         case .backup: 19
         case .restoration: 20
+        case .storage: 24
         case .verification: 75
         case .widget: 21
         case .blockedSender: 30
@@ -129,6 +131,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             writer.put(19, value19)
         case .restoration(let value20):
             writer.put(20, value20)
+        case .storage(let value24):
+            writer.put(24, value24)
         case .verification(let value75):
             writer.put(75, value75)
         case .widget(let value21):
@@ -204,6 +208,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             self = .backup(try reader.take())
         case 20:
             self = .restoration(try reader.take())
+        case 24:
+            self = .storage(try reader.take())
         case 75:
             self = .verification(try reader.take())
         case 21:
@@ -1680,6 +1686,7 @@ package struct AuditEventRecord: Hashable, Sendable, ProtoMessage {
         case blockedSender = 30
         case field = 22
         case webhook = 23
+        case storage = 24
         case view = 40
         case tokenKey = 52
         case identityProvider = 60
@@ -1706,6 +1713,7 @@ package struct AuditEventRecord: Hashable, Sendable, ProtoMessage {
             case .blockedSender: "blocked-sender"
             case .field: "field"
             case .webhook: "webhook"
+            case .storage: "storage"
             case .view: "view"
             case .tokenKey: "token-key"
             case .identityProvider: "identity-provider"
@@ -2703,7 +2711,7 @@ package struct IdentityProviderRecord: Hashable, Sendable, ProtoMessage {
 
 /// The configuration of the continuous backup, as set by an admin.
 package struct BackupPlan: Hashable, Sendable, ProtoMessage {
-    package var target: BackupTarget
+    package var target: StorageTarget
     /// The S3 secret and the backup's key, encrypted with a key that the nodes hold. Empty if unused.
     package var secret: [UInt8]
     package var key: [UInt8]
@@ -2721,7 +2729,7 @@ package struct BackupPlan: Hashable, Sendable, ProtoMessage {
     package var sessionToken: [UInt8]
 
     package init(
-        target: BackupTarget,
+        target: StorageTarget,
         secret: [UInt8] = [],
         key: [UInt8] = [],
         keep: TimeSpan,
@@ -2844,6 +2852,49 @@ package struct BackupRecord: Hashable, Sendable, ProtoMessage, CustomReflectable
     package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+}
+
+/// The bucket that keeps older attachments and original emails. The row is never removed, because
+/// the shards may name objects in it.
+package struct StorageRecord: Hashable, Sendable, ProtoMessage {
+    package var target: StorageTarget
+    /// The S3 secret and session token, encrypted with a key that the nodes hold. Empty if unused.
+    package var secret: [UInt8]
+    package var sessionToken: [UInt8]
+    /// The age at which a file moves to the bucket.
+    package var moveAfter: TimeSpan
+    /// False once an admin has stopped the move. Objects are still read and deleted then.
+    package var isMoving: Bool
+
+    package init(
+        target: StorageTarget,
+        secret: [UInt8] = [],
+        sessionToken: [UInt8] = [],
+        moveAfter: TimeSpan,
+        isMoving: Bool = false
+    ) {
+        self.target = target
+        self.secret = secret
+        self.sessionToken = sessionToken
+        self.moveAfter = moveAfter
+        self.isMoving = isMoving
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.isMoving)
+        writer.plain(4, self.moveAfter)
+        writer.plain(3, self.sessionToken)
+        writer.plain(2, self.secret)
+        writer.plain(1, self.target)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.target = try reader.plain(1)
+        self.secret = try reader.plain(2)
+        self.sessionToken = try reader.plain(3)
+        self.moveAfter = try reader.plain(4)
+        self.isMoving = try reader.plain(5)
+    }
 }
 
 /// Records that the cluster was made from a backup, or from one disk of a former cluster.

@@ -96,6 +96,11 @@ extension SystemState {
             plan?.sessionToken = []
             let record = plan.map { SystemRecord.backup(BackupRecord(plan: $0)) }
             return AuditedRow(subject: .backup, name: "", record: record)
+        case .putStorage, .stopStorage:
+            var record = storage
+            record?.secret = []
+            record?.sessionToken = []
+            return AuditedRow(subject: .storage, name: "", record: record.map { .storage($0) })
         case .openCluster:
             let record = restoration.map(SystemRecord.restoration)
             return AuditedRow(subject: .restoration, name: "", record: record)

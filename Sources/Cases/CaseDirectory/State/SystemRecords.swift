@@ -46,6 +46,7 @@ enum RecordKind: UInt8 {
     case change = 16
     case backup = 19
     case restoration = 20
+    case storage = 24
     case tokenKey = 52
     case endedSessions = 53
     case verification = 75
@@ -64,6 +65,7 @@ extension SystemRecord {
         case .settings: Self.key(.settings, "")
         case .backup: Self.key(.backup, "")
         case .restoration: Self.key(.restoration, "")
+        case .storage: Self.key(.storage, "")
         case .tokenKey: Self.key(.tokenKey, "")
         case .endedSessions(let row): Self.key(.endedSessions, "\(row.customer)")
         case .verification: Self.key(.verification, "")

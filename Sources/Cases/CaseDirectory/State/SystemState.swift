@@ -20,6 +20,7 @@ package struct SystemState: Sendable, Equatable {
     /// The most recent archive runs, oldest first. Holds at most `SystemLimits.nightsKept`.
     package internal(set) var archiveRuns: [NightRecord] = []
     package internal(set) var backup: BackupRecord?
+    package internal(set) var storage: StorageRecord?
     package internal(set) var verification = Verification()
     /// Nil if the cluster was never restored.
     package internal(set) var restoration: Restoration?
@@ -117,6 +118,7 @@ package struct SystemState: Sendable, Equatable {
         case .result(let result): results.insert(result)
         case .formerName(let id): formerNames[TextKey(id.rawValue)] = id
         case .backup(let record): backup = record
+        case .storage(let record): storage = record
         case .restoration(let record): restoration = record
         case .tokenKey(let record): rotatedKey = record
         case .endedSessions(let row): endedSessionTable[TextKey("\(row.customer)")] = row
@@ -147,7 +149,7 @@ package struct SystemState: Sendable, Equatable {
         case .verification: verification = Verification()
         case .member(let record): memberTable[record.member.id] = nil
         case .meta, .cluster, .restoration, .shard, .settings, .tokenKey, .change, .articleVersion,
-            .triggerProgress:
+            .triggerProgress, .storage:
             preconditionFailure("these rows are never erased")
         default: setRow(of: record.requiredItem, isPresent: false)
         }

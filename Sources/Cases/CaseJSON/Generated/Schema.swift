@@ -23,7 +23,7 @@ enum TriggerRefusal 1 case_ended 2 escalated 3 unsuitable_agent 4 too_many 5 out
 enum EntryKind 1 created 2 reply 3 note 4 status 5 assignment 6 field 7 interaction 8 rating 9 erased 10 delivery 15 draft 16 review 145 redaction 150 scheduled_reply 17 sla 18 alert
 enum AuthorType 1 customer 2 third_party 3 agent 4 ai_agent 5 integration 6 system
 enum RestoreStage 1 closed 2 opening 3 read_only
-enum ProblemKind 1 mailbox 2 relay 3 backup 4 disk 5 certificate 6 node_down 7 queue_without_agents 8 search_index 9 embeddings 10 language_model 11 webhook 15 damaged_data 17 suspended_cases 50 webhook_set_aside 140 trigger_limit
+enum ProblemKind 1 mailbox 2 relay 3 backup 4 disk 5 certificate 6 node_down 7 queue_without_agents 8 search_index 9 embeddings 10 language_model 11 webhook 12 object_storage 15 damaged_data 17 suspended_cases 50 webhook_set_aside 140 trigger_limit
 enum Presence 1 available 2 away 3 offline
 enum FieldKind 1 text 2 number 3 choice 4 date
 enum UnassignedReason 1 no_agents 2 skills 3 unavailable 4 full 5 offers 6 declined 7 kept_for_chat 8 unaccepted 9 chats_only
@@ -72,7 +72,7 @@ message Entry
 message ChatMessage
 message Receipt
 message ErrorDetail
-message BackupTarget
+message StorageTarget
 message CreateBackupRequest
 message RescueFileRequest
 message BackupRequest
@@ -407,6 +407,9 @@ message ListRejectedResponse
 message SamplesRequest
 message ListSamplesRequest
 message SamplesResponse
+message SetStorageRequest
+message StorageRequest
+message StorageStatus
 message DescribeWidgetRequest
 message WidgetInfo
 message WidgetButtonsRequest
@@ -632,11 +635,11 @@ field ErrorDetail 3 current_version uint64
 field ErrorDetail 4 outcome_unknown bool
 field ErrorDetail 7 retry_after_ms uint32
 field ErrorDetail 20 limit uint32
-field BackupTarget 1 location string required
-field BackupTarget 2 endpoint string nullable
-field BackupTarget 3 region string nullable
-field BackupTarget 4 access_key string nullable
-field CreateBackupRequest 1 target BackupTarget required
+field StorageTarget 1 location string required
+field StorageTarget 2 endpoint string nullable
+field StorageTarget 3 region string nullable
+field StorageTarget 4 access_key string nullable
+field CreateBackupRequest 1 target StorageTarget required
 field CreateBackupRequest 2 secret string nullable
 field CreateBackupRequest 3 key string nullable
 field CreateBackupRequest 4 keep_ms int64
@@ -650,9 +653,10 @@ field BackupDrill 4 cases uint64
 field BackupDrill 5 error string nullable
 field BackupDrill 6 found_damage bool
 field BackupDrill 7 completed string nullable
+field BackupDrill 8 objects uint64
 field BackupProblem 1 node_id uint64
 field BackupProblem 2 reason string required
-field BackupStatus 1 target BackupTarget optional nullable
+field BackupStatus 1 target StorageTarget optional nullable
 field BackupStatus 2 encrypted bool
 field BackupStatus 3 keep_ms int64
 field BackupStatus 4 requested_at time nullable
@@ -2094,6 +2098,19 @@ field ListRejectedResponse 1 emails RejectedEmail list
 field ListRejectedResponse 2 next_page_token string nullable
 field SamplesRequest 1 idempotency_key string nullable
 field SamplesResponse 1 cases Case list
+field SetStorageRequest 1 target StorageTarget required
+field SetStorageRequest 2 secret string nullable
+field SetStorageRequest 3 session_token string nullable
+field SetStorageRequest 4 move_after_ms int64
+field SetStorageRequest 5 accept_missing bool
+field StorageStatus 1 target StorageTarget optional nullable
+field StorageStatus 2 moving bool
+field StorageStatus 3 move_after_ms int64
+field StorageStatus 4 objects uint64
+field StorageStatus 5 moved_bytes uint64
+field StorageStatus 6 local_bytes uint64
+field StorageStatus 7 deletions_waiting uint64
+field StorageStatus 8 problem string nullable
 field DescribeWidgetRequest 1 widget string required
 field DescribeWidgetRequest 2 identity string nullable
 field WidgetInfo 1 name string required
@@ -2303,6 +2320,9 @@ method /casecluster.v1.Intake/ListRejected ListRejectedRequest ListRejectedRespo
 method /casecluster.v1.Intake/AddSamples SamplesRequest SamplesResponse internal
 method /casecluster.v1.Intake/ListSamples ListSamplesRequest SamplesResponse internal
 method /casecluster.v1.Intake/RemoveSamples SamplesRequest SamplesResponse internal
+method /casecluster.v1.Storage/Set SetStorageRequest StorageStatus public
+method /casecluster.v1.Storage/Status StorageRequest StorageStatus public
+method /casecluster.v1.Storage/Stop StorageRequest StorageStatus public
 method /casecluster.v1.Visitors/Describe DescribeWidgetRequest WidgetInfo public
 method /casecluster.v1.Visitors/Buttons WidgetButtonsRequest WidgetButtons internal
 method /casecluster.v1.Visitors/Start StartRequest VisitorReceipt public

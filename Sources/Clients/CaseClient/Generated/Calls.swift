@@ -2462,6 +2462,50 @@ extension CaseClient {
 }
 
 extension CaseClient {
+    /// The calls of the service `Storage`.
+    public var storage: Storage { Storage(client: self) }
+
+    /// The object storage for attachments and original emails. Requires an admin. Every call is safe to
+    /// repeat. No response contains a secret.
+    public struct Storage: Sendable {
+        let client: CaseClient
+
+        /// Tests the bucket with a write, a read and a deletion, and starts moving files there. For the
+        /// present bucket, it replaces the credentials. Another bucket or server is accepted only after
+        /// Stop, and only if it has every object.
+        /// - Parameters:
+        ///   - request: The request.
+        ///   - options: The deadline and token of this call.
+        @discardableResult
+        public func set(
+            _ request: SetStorageRequest,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> StorageStatus {
+            try await client.write(StorageMethods.set, request, options.slow)
+        }
+
+        /// Returns the bucket, the progress of the move, and any problem.
+        /// - Parameters:
+        ///   - options: The deadline and token of this call.
+        public func status(
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> StorageStatus {
+            try await client.read(StorageMethods.status, .init(), options)
+        }
+
+        /// Stops moving files. Those in the bucket stay there, and are still read and erased there.
+        /// - Parameters:
+        ///   - options: The deadline and token of this call.
+        @discardableResult
+        public func stop(
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> StorageStatus {
+            try await client.write(StorageMethods.stop, .init(), options)
+        }
+    }
+}
+
+extension CaseClient {
     /// The calls of the service `Visitors`.
     public var visitors: Visitors { Visitors(client: self) }
 

@@ -157,9 +157,7 @@ struct MessageBody {
             let ending = file.fileName.split(separator: ".").dropFirst().last.map {
                 "\($0.prefix(Self.endingCharactersMax).uppercased()) · "
             }
-            let size =
-                file.size < 1_000_000
-                ? "\(file.size / 1_000 + 1) kB" : "\(Double(file.size / 100_000) / 10) MB"
+            let size = Frame.size(UInt64(file.size))
             return """
                 <li>\(player)<a href="\(address)" \(isPicture ? "data-beside data-picture" : "download")>\(picture)<span>\(file.fileName)</span></a>
                 <a class="link" href="\(address)" download aria-label="\(t("Download \(file.fileName)"))">\(t("Download")) · \(ending ?? "")\(size)</a></li>

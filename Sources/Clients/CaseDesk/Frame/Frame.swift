@@ -44,6 +44,15 @@ enum Frame {
         case short
     }
 
+    /// Returns a size in kB, MB or GB. It is rounded up to a whole kB.
+    static func size(_ bytes: UInt64) -> String {
+        switch bytes {
+        case ..<1_000_000: "\((bytes + 999) / 1_000) kB"
+        case ..<1_000_000_000: "\(Double(bytes / 100_000) / 10) MB"
+        default: "\(Double(bytes / 100_000_000) / 10) GB"
+        }
+    }
+
     /// Renders a timestamp given in milliseconds. The script converts it to the user's time zone
     /// and format. Without the script it is in UTC, and the short form is the date.
     static func time(_ milliseconds: Int64, _ form: TimeForm = .full) -> HTML {

@@ -45,6 +45,7 @@ enum ProblemBanner {
             t("They are sent once an admin has given a queue an address.")
         case .relay: t("They are sent automatically once it works again.")
         case .backup: t("Recent changes may be missing from it.")
+        case .objectStorage: t("Older attachments can't be opened until it works again.")
         case .disk: t("An admin must free some space, or nothing can be saved there.")
         case .certificate: t("An admin must renew it, or connections will fail.")
         case .nodeDown: t("You can keep working, but an admin should start it again.")
@@ -74,6 +75,7 @@ enum ProblemBanner {
             "\(SettingsSection.webhooks.path)?name=\(DeskView.encoded(problem.subject))"
         case .triggerLimit: SettingsSection.triggers.path
         case .backup: SettingsSection.backup.path
+        case .objectStorage: SettingsSection.storage.path
         case .queueWithoutAgents: SettingsSection.people.path
         case .suspendedCases: SettingsSection.visitors.path
         case .embeddings, .languageModel: SettingsSection.models.path

@@ -34,6 +34,7 @@ struct SettingsSection: Equatable, Sendable {
         .retention,
         .security,
         .backup,
+        .storage,
         .importing,
         .audit,
     ]

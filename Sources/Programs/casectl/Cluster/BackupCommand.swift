@@ -24,7 +24,7 @@ struct BackupCommand: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Start the backup, and wait for its first copies.",
             discussion:
-                "Run it again to change options or credentials; only new data is copied. Interrupting the command does not stop the backup. S3 takes AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN; without them, each node uses its own role."
+                "Run it again to change options or credentials; only new data is copied. Interrupting the command does not stop the backup. \(S3Options.credentialsHelp)"
         )
 
         @Argument(
@@ -42,9 +42,7 @@ struct BackupCommand: AsyncParsableCommand {
         var encrypt: Bool?
         @Option(help: "How far back a restore can reach, such as 90d. Default: as before, or 30d.")
         var keep: String?
-        @Option(help: "The S3 server's URL. Default: AWS_ENDPOINT_URL, else Amazon's.")
-        var endpoint: String?
-        @Option(help: "The S3 region. Default: AWS_REGION, else us-east-1.") var region: String?
+        @OptionGroup var s3: S3Options
         @OptionGroup var global: GlobalOptions
 
         func validate() throws {
@@ -79,17 +77,11 @@ struct BackupCommand: AsyncParsableCommand {
         }
 
         private func request() throws -> CreateBackupRequest {
-            let environment = ProcessInfo.processInfo.environment
             var backup = CreateBackupRequest()
             backup.encrypt = encrypt
             backup.keepMs = keep.flatMap { TimeSpan($0) }?.milliseconds ?? 0
             if target.contains("://") {
-                backup.target.location = target
-                backup.target.endpoint = endpoint ?? environment["AWS_ENDPOINT_URL"] ?? ""
-                backup.target.region = region ?? environment["AWS_REGION"] ?? ""
-                backup.target.accessKey = environment["AWS_ACCESS_KEY_ID"] ?? ""
-                backup.secret = environment["AWS_SECRET_ACCESS_KEY"] ?? ""
-                backup.sessionToken = environment["AWS_SESSION_TOKEN"] ?? ""
+                (backup.target, backup.secret, backup.sessionToken) = s3.access(to: target)
             } else {
                 backup.target.location = Files.absolute(target)
             }
@@ -216,7 +208,7 @@ extension BackupStatus {
         if drillRunning { return "\(drill.shards) of \(groups - 1) shards are verified" }
         if drill.finishedAt == .zero { return "none yet: run casectl backup verify" }
         return drill.error.isEmpty
-            ? "passed at \(Times.text(drill.finishedAt.rawValue)): \(drill.cases) cases restored, every audit chain intact"
+            ? "passed at \(Times.text(drill.finishedAt.rawValue)): \(drill.cases) cases restored, every audit chain intact\(drill.objects > 0 ? ", \(drill.objects) objects read from the object storage" : "")"
             : "FAILED at \(Times.text(drill.finishedAt.rawValue)): \(drill.error)"
     }
 

@@ -31,7 +31,7 @@ package struct Repository: Sendable {
     package let location: String
     /// The objects whose spare had to be used.
     package let findings = Findings()
-    private let objects: any ObjectStore
+    let objects: any ObjectStore
     private let key: [UInt8]
 
     /// Checks the arguments without contacting the target. The key has 64 hexadecimal digits, or is
@@ -61,14 +61,7 @@ package struct Repository: Sendable {
     // MARK: Objects
 
     func put(_ message: some ProtoMessage, as name: String) throws {
-        let body = message.encodedBytes
-        let nonce = (0..<SealedBytes.nonceBytes).map { _ in UInt8.random(in: .min ... .max) }
-        let bytes =
-            key.isEmpty
-            ? [Envelope.plain.rawValue]
-                + SHA256Digest(authenticating: body, key: Array(name.utf8)).bytes + body
-            : [Envelope.encrypted.rawValue]
-                + SealedBytes.seal(body, key: digest(Array(name.utf8)), nonce: nonce)
+        let bytes = seal(message.encodedBytes, name)
         // The spare is written last and removed first, so a spare without its object is damage.
         for place in places(of: name) { try objects.put(bytes, as: place) }
     }
@@ -135,9 +128,19 @@ package struct Repository: Sendable {
         do { return .success(try get(name)) } catch let damage as Damage { return .failure(damage) }
     }
 
+    /// Puts an object into its envelope: encrypted, or with a checksum.
+    func seal(_ body: [UInt8], _ name: String) -> [UInt8] {
+        let nonce = (0..<SealedBytes.nonceBytes).map { _ in UInt8.random(in: .min ... .max) }
+        return key.isEmpty
+            ? [Envelope.plain.rawValue]
+                + SHA256Digest(authenticating: body, key: Array(name.utf8)).bytes + body
+            : [Envelope.encrypted.rawValue]
+                + SealedBytes.seal(body, key: digest(Array(name.utf8)), nonce: nonce)
+    }
+
     /// Verifies or decrypts an object. The checksum and the encryption key both depend on the
     /// object's name, so swapping two objects is detected.
-    private func open(_ bytes: [UInt8], _ name: String) -> [UInt8]? {
+    func open(_ bytes: [UInt8], _ name: String) -> [UInt8]? {
         switch bytes.first.flatMap(Envelope.init) {
         case .encrypted where !key.isEmpty:
             return SealedBytes.open(Array(bytes.dropFirst()), key: digest(Array(name.utf8)))

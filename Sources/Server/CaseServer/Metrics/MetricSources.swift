@@ -104,6 +104,11 @@ struct MetricSources: Sendable {
             state.backup?.drill.error.isEmpty == false ? 1 : 0
         )
         page.gauge(
+            "casecluster_object_storage_failing",
+            "1 while this node can't use the object storage's bucket; else 0.",
+            state.member(context.node)?.problems.count { $0.kind == .objectStorage } ?? 0
+        )
+        page.gauge(
             "casecluster_restored_not_open",
             "1 while a restored cluster sends no email and fires no timer; else 0.",
             state.isOnHold ? 1 : 0

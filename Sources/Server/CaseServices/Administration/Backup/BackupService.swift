@@ -101,9 +101,9 @@ struct BackupService: Sendable {
             )
         }
 
-        func seal(_ text: String) throws -> [UInt8] {
-            text.isEmpty ? [] : try context.secretKeys.seal(text)
-        }
+        // The rescue file is copied next. It must have the key of secrets that are stored later.
+        try context.secretKeys.first()
+        let seal = context.secretKeys.sealUnlessEmpty
         var trustedFrom = Timestamp.zero
         if let old, old.plan.begunAt == begunAt {
             let isNewDamage = old.drill.foundDamage && old.drill.startedAt >= old.plan.trustedFrom

@@ -95,10 +95,10 @@ extension Result where Failure == CaseRefusal {
 
 extension SystemCommand {
     /// True for commands that manage tokens and sessions. A read-only node allows them, because
-    /// users still need to sign in.
+    /// users still need to sign in. It may also need the bucket's present place and credentials.
     fileprivate var isAboutAccess: Bool {
         switch self {
-        case .issueToken, .revokeToken, .beginSession, .endSession: true
+        case .issueToken, .revokeToken, .beginSession, .endSession, .putStorage, .stopStorage: true
         default: false
         }
     }

@@ -183,6 +183,10 @@ extension SystemRecord {
             record.plan.target.values.merging([
                 "keep": "\(record.plan.keep)", "requested_at": "\(record.plan.requestedAt)",
             ]) { $1 }
+        case .storage(let record):
+            record.target.values.merging([
+                "move_after": "\(record.moveAfter)", "moving": "\(record.isMoving)",
+            ]) { $1 }
         case .restoration(let record):
             record.openedAt == nil
                 ? [:]

@@ -1,4 +1,5 @@
 import CaseAPI
+import CaseBackup
 import CaseDirectory
 import Foundation
 import Mail
@@ -23,6 +24,8 @@ final class MailAccounts: Sendable {
     private static let updatesMax = 3
 
     let context: ServiceContext
+    /// The client of the object storage, which keeps its connections, and the setting that it follows.
+    let openBucket = Mutex<(record: StorageRecord, bucket: FileBucket)?>(nil)
     /// The file with the relay's password or token, or empty.
     private let relaySecretPath: String
     private let tokens = Mutex<[String: Token]>([:])

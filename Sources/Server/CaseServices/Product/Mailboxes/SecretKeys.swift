@@ -34,7 +34,8 @@ package final class SecretKeys: Sendable {
     /// Adds the keys of another node's key file.
     package func add(file: [UInt8]) throws { try add(SecretKeyList(decoding: file).keys) }
 
-    private func first() throws -> [UInt8] {
+    /// Returns the key that encrypts, and makes it if there is none.
+    @discardableResult func first() throws -> [UInt8] {
         if all.keys.isEmpty { try add([ServiceContext.randomBytes(SealedBytes.keyBytes)]) }
         return all.keys[0]
     }
@@ -53,6 +54,11 @@ package final class SecretKeys: Sendable {
             key: try first(),
             nonce: ServiceContext.randomBytes(SealedBytes.nonceBytes)
         )
+    }
+
+    /// Like `seal`, but leaves an unused secret empty.
+    func sealUnlessEmpty(_ secret: String) throws -> [UInt8] {
+        secret.isEmpty ? [] : try seal(secret)
     }
 
     /// Decrypts a secret. Returns nil if this node lacks the key.

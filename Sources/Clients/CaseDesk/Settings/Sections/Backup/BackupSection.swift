@@ -47,9 +47,7 @@ struct BackupPages: SectionPages {
         var request = CreateBackupRequest()
         request.target.location = location
         if location.hasPrefix("s3://") {
-            (request.target.endpoint, request.target.region) = (form["endpoint"], form["region"])
-            request.target.accessKey = form.required("access-key")
-            request.secret = form.required("secret")
+            (request.target, request.secret) = S3Fields.read(&form, location: location)
         } else if !location.hasPrefix("/") {
             form.reject("location", t("Enter \("s3://BUCKET/FOLDER"), or a folder's full path."))
         }
@@ -71,15 +69,12 @@ struct BackupPages: SectionPages {
     }
 
     private var start: HTML {
-        let off: HTML = #"autocomplete="off" spellcheck="false""#
+        let off = S3Fields.verbatim
         let isOpen = form["location"].hasPrefix("s3://")
         let fields: HTML = """
             \(form.field("location", t("Location"), hint: t("An empty folder that every node sees under the same path, or \("s3://BUCKET/FOLDER")."), isRequired: true, attributes: off))\
             <details class="fold"\(isOpen ? " open" : "")><summary>\(Icon.down.html())\(t("Access to S3"))</summary><section>\
-            \(form.field("access-key", t("Access key ID"), attributes: off))\
-            \(form.field("secret", t("Secret access key"), .line("password"), attributes: #"autocomplete="new-password""#))\
-            \(form.field("endpoint", t("Server"), .line("url"), hint: t("Leave it empty for Amazon's."), attributes: off))\
-            \(form.field("region", t("Region"), attributes: off))</section></details>\
+            \(S3Fields.html(form))</section></details>\
             \(Self.retention.html(form.field("keep", t("Keep backups for"))))\
             \(form.field("encryption-key", t("Encryption key"), hint: t("The backup can't be restored without it. Leave it empty for no encryption."), attributes: off))\
             \(form.field("kept", t("I have stored the key somewhere else"), .checkbox))\(rescueAdvice)

@@ -1,0 +1,140 @@
+import CaseClient
+import HTTPTypes
+import Hummingbird
+import Primitives
+import Translations
+import WebPages
+
+extension SettingsSection {
+    static let storage = SettingsSection(
+        "storage",
+        in: .advanced,
+        title: Phrase("Object storage"),
+        summary: Phrase(
+            "Older attachments and original emails can move to an S3 bucket, encrypted."
+        ),
+        StoragePages.self
+    )
+}
+
+/// Sets the bucket and its credentials, and shows how much has moved there.
+struct StoragePages: SectionPages {
+    let request: SettingsRequest
+    let status: StorageStatus
+    var form: Form
+    var notice: HTML = .nothing
+
+    static func load(_ calls: SettingsCalls) async throws -> Self {
+        let status = try await calls.client.storage.status(options: calls.options)
+        let target = status.target ?? StorageTarget()
+        let values = FormValues([
+            "location": target.location, "endpoint": target.endpoint, "region": target.region,
+            "access-key": target.accessKey,
+        ])
+        return Self(request: calls.request, status: status, form: Form(calls.t, values))
+    }
+
+    var html: HTML {
+        let fields: HTML = """
+            \(Frame.hidden("step", "set"))\
+            \(form.field("location", t("Location"), hint: t("An empty folder in a bucket: \("s3://BUCKET/FOLDER")"), isRequired: true, attributes: S3Fields.verbatim))\
+            \(S3Fields.html(form))\
+            <p><b>\(t("The bucket has the only copy of these files: the backup leaves them out."))</b></p>
+            """
+        let submit = status.moving ? t("Save") : t("Start moving files")
+        let content: HTML = """
+            \(status.target.map { progress(at: $0.location) })\
+            \(form.html(action: url(), key: key, submit: submit, attributes: "data-plain", fields))
+            """
+        return SettingsPage(request: request, notice: notice, content: content).html
+    }
+
+    private func progress(at location: String) -> HTML {
+        let (moved, local) = (Frame.size(status.movedBytes), Frame.size(status.localBytes))
+        let failure: HTML? =
+            status.problem.isEmpty
+            ? nil
+            : SettingsPage.failure(t("The object storage has a problem"), because: status.problem)
+        let stop: HTML =
+            status.moving
+            ? SettingsPage.button(t("Stop moving files"), action: url(), ["step": "stop"])
+            : #"<p class="soft">\#(t("No more files move. Those in the bucket can still be opened."))</p>"#
+        return """
+            <section class="card"><h2 translate="no">\(location)</h2>\
+            <p>\(t("\(moved) are in the bucket, and \(local) on the nodes."))</p>\(failure)\(stop)</section>
+            """
+    }
+
+    static func add(_ routes: SectionRoutes) {
+        routes.get(at: routes.section.path) { calls, _ in Response(try await load(calls).html) }
+        routes.post(at: routes.section.path) { calls, typed in
+            guard typed["step"] == "stop" else { return try await set(typed, calls) }
+            try await calls.client.storage.stop(options: calls.options)
+            return .redirect(to: calls.url(nil, ["saved": "yes"]))
+        }
+    }
+
+    private static func set(_ typed: FormValues, _ calls: SettingsCalls) async throws -> Response {
+        var (page, status) = (try await load(calls), HTTPResponse.Status.badRequest)
+        page.form = Form(calls.t, typed)
+        let (t, location) = (calls.t, page.form.required("location"))
+        if !location.hasPrefix("s3://") {
+            page.form.reject("location", t("An empty folder in a bucket: \("s3://BUCKET/FOLDER")"))
+        }
+        let (target, secret) = S3Fields.read(&page.form, location: location)
+        guard page.form.isValid else { return Response(page.html, status: status) }
+        let error = try await DeskRoutes.failure {
+            try await calls.client.storage.set(
+                .with { ($0.target, $0.secret) = (target, secret) },
+                options: calls.options
+            )
+        }
+        guard let error else { return .redirect(to: calls.url(nil, ["saved": "yes"])) }
+        if error.limit == nil {
+            page.notice = SettingsPage.failure(
+                t("The bucket can't be used."),
+                because: error.message
+            )
+            status = DeskRoutes.status(of: error)
+        } else {
+            page.form.reject(error, fields: ["access_key": "access-key"])
+        }
+        return Response(page.html, status: status)
+    }
+
+    static var audit: [AuditDescriptions] {
+        let words = AuditDescriptions(
+            subject: "storage",
+            sentence: { $0.t.markup("\($0.who) changed the object storage.") },
+            details: {
+                AuditDescriptions.Details(labels: [AuditLabel("location", $0.t("Location"))])
+            }
+        )
+        return [words]
+    }
+}
+
+/// The fields for a bucket's server and credentials, for the backup and the object storage.
+enum S3Fields {
+    static let verbatim: HTML = #"autocomplete="off" spellcheck="false""#
+
+    static func html(_ form: Form) -> HTML {
+        let t = form.t
+        return """
+            \(form.field("access-key", t("Access key ID"), attributes: verbatim))\
+            \(form.field("secret", t("Secret access key"), .line("password"), attributes: #"autocomplete="new-password""#))\
+            \(form.field("endpoint", t("Server"), .line("url"), hint: t("Leave it empty for Amazon's."), attributes: verbatim))\
+            \(form.field("region", t("Region"), attributes: verbatim))
+            """
+    }
+
+    static func read(_ form: inout Form, location: String) -> (StorageTarget, secret: String) {
+        let target = StorageTarget(
+            location: location,
+            endpoint: form["endpoint"],
+            region: form["region"],
+            accessKey: form.required("access-key")
+        )
+        return (target, form.required("secret"))
+    }
+}

@@ -1,0 +1,99 @@
+import CaseAPI
+import CaseBackup
+import CaseDirectory
+import CaseModel
+import CaseStore
+import Mail
+import Primitives
+import RPC
+import RPCServer
+
+/// Implements `casecluster.v1.Storage`.
+struct StorageService: Sendable {
+    static let name = "casecluster.v1.Storage"
+    /// Most files are opened on their first day, when the shard serves them faster.
+    private static let moveAfterDefault = TimeSpan.days(1)
+    private static let moveAfterBounds = TimeSpan.seconds(1)...TimeSpan.days(3_660)
+
+    let accounts: MailAccounts
+    private var context: ServiceContext { accounts.context }
+    private var state: SystemState { context.system.machine.state }
+
+    func register(in router: inout RPCRouter) {
+        context.serveAdmin(&router, StorageMethods.set, set)
+        context.serveAdmin(&router, StorageMethods.status) { _, _ in try await status() }
+        context.serveAdmin(&router, StorageMethods.stop) { _, actor in
+            try await context.proposeSystem(.stopStorage, by: actor)
+            return try await status()
+        }
+    }
+
+    private func status() async throws -> StorageStatus {
+        var status = StorageStatus()
+        guard let record = state.storage else { return status }
+        (status.target, status.moving) = (record.target, record.isMoving)
+        status.moveAfterMs = record.moveAfter.milliseconds
+        status.problem = context.problems.first { $0.kind == .objectStorage }?.reason ?? ""
+        return status
+    }
+
+    @Sendable
+    private func set(_ request: SetStorageRequest, _ actor: Actor) async throws -> StorageStatus {
+        guard let cluster = state.cluster else { throw WireError.notFounded }
+        let (target, old, bounds) = (request.target, state.storage, Self.moveAfterBounds)
+        let moveAfter =
+            request.moveAfterMs == 0
+            ? old?.moveAfter ?? Self.moveAfterDefault : TimeSpan(milliseconds: request.moveAfterMs)
+        guard bounds.contains(moveAfter) else {
+            throw WireError.invalid(
+                "move_after_ms",
+                "takes \(bounds.lowerBound) to \(bounds.upperBound)"
+            )
+        }
+        do { try state.checkStorageChange(to: target) } catch { throw WireError(error) }
+        do {
+            let bucket = try FileBucket(
+                target,
+                secret: request.secret,
+                sessionToken: request.sessionToken,
+                of: cluster
+            )
+            if old?.target.isSamePlace(as: target) != true {
+                try await blocking(bucket.requireEmptyOrOwn)
+            }
+            try await blocking(bucket.claim)
+        } catch let error as BackupError { throw WireError.invalid("target", "\(error)") }
+        let record = try StorageRecord(
+            target: target,
+            secret: context.secretKeys.sealUnlessEmpty(request.secret),
+            sessionToken: context.secretKeys.sealUnlessEmpty(request.sessionToken),
+            moveAfter: moveAfter,
+            isMoving: true
+        )
+        try await context.proposeSystem(.putStorage(record), by: actor)
+        return try await status()
+    }
+}
+
+extension MailAccounts {
+    /// Returns the object storage's client, or nil if no bucket is set.
+    func fileBucket() async throws -> FileBucket? {
+        let state = context.system.machine.state
+        guard let record = state.storage, let cluster = state.cluster else { return nil }
+        if let known = openBucket.withLock({ $0 }), known.record == record { return known.bucket }
+        do {
+            let bucket = try await FileBucket(
+                record.target,
+                secret: open(record.secret),
+                sessionToken: open(record.sessionToken),
+                of: cluster
+            )
+            openBucket.withLock { $0 = (record, bucket) }
+            return bucket
+        } catch is MailServerError {
+            throw BackupError(
+                "no running node has the key (secret.keys) for the bucket's credentials: set them again"
+            )
+        }
+    }
+}
