@@ -26,7 +26,8 @@ let referenceBody = ###"""
 </nav><main>
 <h1 id="api"><a href="#api">The HTTP API</a></h1>
 
-<p>Connect a CRM, a shop or your own app to the help desk. A ticket is called a <em>case</em>, its messages and changes are <em>entries</em>, and the
+<p>To connect a CRM, a shop or your own app, get <a href="#api-a-token">a token</a>, and copy one of the <a href="#api-ten-common-tasks">ten common tasks</a>.</p>
+<p>A ticket is called a <em>case</em>, its messages and changes are <em>entries</em>, and the
 customer who asks is its <em>requester</em>. Every call is a POST of one JSON object. <a href="#webhooks">Webhooks</a> tell you what happens at the desk.</p>
 <p>Every desk has this page at <code>/api</code>, followed by the reference of all calls, and an OpenAPI file at <code>/openapi.json</code>.</p>
 
@@ -267,23 +268,21 @@ of your contacts, whom <a href="#Customers/Get"><code>Customers/Get</code></a> s
 </ul>
 <p><strong>From the desk to the CRM.</strong> Add a <a href="#webhooks">webhook</a>. Each event has the whole case or profile, so you need not call back. Store it
 under its <code>id</code>, unless your copy has a higher <code>version</code>. Remove your copy when an event says that it is erased.</p>
-<p><strong>Without loops.</strong> Choose your token's user as the webhook's user. The webhook then leaves out the changes that you made yourself. Even
-without that, values come to rest, because writing a value back changes nothing. Messages do not: never send an entry back that you got from the desk.</p>
+<p><strong>Without loops.</strong> Choose your token's user as the webhook's user. The webhook then leaves out the changes that you made yourself.
+Never send an entry back that you got from the desk.</p>
 <p><strong>Without webhooks</strong>, or for the first import, page through <a href="#Cases/List"><code>Cases/List</code></a> and <a href="#Customers/List"><code>Customers/List</code></a> with <code>updated_since</code>. Use the time at which your
-last run began, less a minute. A customer without a profile comes whenever a case of theirs has changed. These lists don't tell you what was deleted or erased.</p>
+last run began, less a minute. These lists don't tell you what was deleted or erased.</p>
 
 <h2 id="api-users-queues-and-other-settings"><a href="#api-users-queues-and-other-settings">Users, queues and other settings</a></h2>
 
 <p>Users, teams, queues, saved replies, views, widgets, custom fields, blocked senders, triggers, webhooks, mailboxes, their providers and articles
 each have the same three calls, such as <a href="#Directory/ListTeams"><code>Directory/ListTeams</code></a>, <code>PutTeam</code> and <code>RemoveTeam</code>. Most changes need an admin's token.</p>
 <ul>
-<li><strong>Put</strong> adds an item, or replaces the whole of it. A Put that changes nothing succeeds, and leaves no event in the audit log. With
-<code>&quot;create_only&quot;: true</code>, a name that is taken gets 409. A field that names something that does not exist, such as a queue's <code>team</code>, gets 400.</li>
+<li><strong>Put</strong> adds an item, or replaces the whole of it. With <code>&quot;create_only&quot;: true</code>, a name that is taken gets 409.</li>
 <li><strong>To rename</strong> an item, put it under its new name, with the old one in <code>rename_from</code>. All that refers to it follows in the same step. Cases
 hold the names of users, teams, queues and custom fields, so those stay: change <code>display_name</code> instead. A widget's name, an article's slug
 and a mailbox's address stay too.</li>
-<li><strong>Remove</strong> takes the <code>name</code>. It gets 404 if there is no such item, and the kind <code>in-use</code> while another item needs it. A removed
-user's name is never given to another user.</li>
+<li><strong>Remove</strong> takes the <code>name</code>. It fails with <code>in-use</code> while another item needs it. A removed user's name is never given to another user.</li>
 </ul>
 
 <h2 id="api-importing-history"><a href="#api-importing-history">Importing history</a></h2>
@@ -301,8 +300,7 @@ and send it again with their tokens.</li>
 
 <h2 id="api-the-json"><a href="#api-the-json">The JSON</a></h2>
 
-<p>The API, webhooks, exports and <code>casectl -o json</code> all write the same JSON. <code>casectl</code> leaves out a response's wrapper: it writes the object
-that the command is about, or one line for each item of a list.</p>
+<p>The API, webhooks, exports and <code>casectl -o json</code> all write the same JSON.</p>
 <ul>
 <li><strong>A response has every key.</strong> A value that is not set is <code>null</code>, and an empty list is <code>[]</code>. Later releases add keys and values, such as a new status.</li>
 <li><strong>A request needs only its required keys.</strong> An unknown key is an error. A read-only key is ignored, so you can send back what you have read.</li>
@@ -440,19 +438,16 @@ too, so a corrected request needs a new key.</p>
 
 <h1 id="webhooks"><a href="#webhooks">Webhooks</a></h1>
 
-<p>A webhook posts each change of a case or of a customer's profile to a URL of yours, usually within a second. Every event has the whole
-case or profile, so a receiver can keep an exact copy without calling the API.</p>
-<p>An admin adds one under <strong>Settings → Webhooks</strong>, or at a terminal. It gets the changes from then on.</p>
+<p>To tell another system or <a href="#webhooks-a-chat-room">a chat room</a> of each change, an admin adds a webhook under <strong>Settings → Webhooks</strong>. It posts to your URL,
+usually within a second. Every event has the whole case or profile, so a receiver can <a href="#webhooks-keep-a-copy">keep a copy</a> without calling the API.</p>
 <pre><code class="language-sh">casectl webhook add crm --url https://crm.example.com/events
 casectl webhook secret crm        # for the receiver, to verify events
 casectl webhook test crm          # sends an event of the type webhook.test, whose data is null
 casectl webhook deliveries crm    # what was sent, and what fails
 </code></pre>
 <p><strong>If the receiver also calls the API</strong>, name the user of its token: <code>--user crm</code>. The webhook then sends only the cases and customers that
-this user may see, and leaves out its own changes, so the two systems don't answer each other for ever. It does send those that did more
-than the call said, without the user's own message: a customer's message that reopens a case or begins a follow-up, a trigger, a macro, a
-profile that a new case makes. Without <code>--user</code>, you get everything, and <code>data.actor</code> names the user who made each change. A user can't be
-removed while a webhook names them.</p>
+this user may see, and leaves out its own changes, so the two systems don't answer each other for ever. It still sends what those set off, such as a reopening
+or a trigger's change.</p>
 
 <h2 id="webhooks-an-event"><a href="#webhooks-an-event">An event</a></h2>
 
@@ -616,7 +611,6 @@ that the webhook wants. A webhook wants all, unless you choose some with <code>-
 <li>A webhook with a user leaves out that user's own changes, so after each call of yours, apply the change to your copy, or read it with <a href="#Cases/Get"><code>Cases/Get</code></a> or <a href="#Customers/Get"><code>Customers/Get</code></a>.</li>
 <li>Create your copy from any event. A case may be older than the webhook, or come back from the Trash or from another team.</li>
 <li><strong>Erase what we erase.</strong> The two <code>erased</code> types are sent even if the webhook's user no longer sees the case. Events that still waited are dropped.</li>
-<li>If a case has got another customer, and the former one has been erased before the event is sent, <code>previous</code> has no <code>requester</code>.</li>
 <li>You may key your copy by <code>external_id</code> instead. It is the one value that outlives an erasure, so keep personal data out of it.</li>
 <li>A customer without a profile has their identity as their ID, and an erasure can't keep that. Their <code>customer.erased</code> has the ID <code>sha256:</code>
 and the identity's SHA-256 in hexadecimal. It is dropped if it can't be sent within the setting <code>feed-retention</code>, by default a week.</li>
@@ -665,9 +659,7 @@ The libraries accept either, so give the receiver the new secret within that day
 </tr>
 </tbody>
 </table>
-<p>A failing event holds up only the later events of some cases, usually a sixteenth of them. Other webhooks go on.</p>
-<p>The webhook's page lists the events that fail, and those that are set aside. The desk shows a problem for either, and the alert
-<code>CaseClusterWebhookFailing</code> fires. With 100 events set aside, no more are, and later events wait.</p>
+<p>A failing event holds up the later events of some cases, and no other webhook. The desk shows a problem, and the webhook's page lists the events. At most 100 are set aside.</p>
 <table>
 <thead>
 <tr>
@@ -732,15 +724,15 @@ channel's <strong>Workflows</strong>, and choose the template that posts to a ch
 </table>
 <p>For only some cases, such as urgent ones, choose <code>case.triggered</code> alone, and let a trigger notify the webhook. The line then begins
 with the trigger's name.</p>
-<p>The room gets no message or note, but a case without a subject has its first words as its title. A title can't mention anybody or disguise
-a link. The link needs the desk's public URL.</p>
-<p>The card is validated against the published Adaptive Card schema. <strong>It has not been tried with Teams itself.</strong></p>
+<p>The room gets no message or note, but a case without a subject has its first words as its title.
+The link needs the desk's public URL.</p>
+<p><strong>The card has not been tried with Teams itself.</strong></p>
 
 <h2 id="webhooks-private-networks"><a href="#webhooks-private-networks">Private networks</a></h2>
 
 <p>A receiver in a private network, or on a node's own machine, needs <code>casectl settings set private-webhooks on</code> (<strong>Settings → Security</strong>).
-Link-local addresses and the clouds' metadata services are always refused. The address is checked when the webhook is saved
-and at each connection. So redirects are not followed, and no proxy is used. <code>SSL_CERT_FILE</code> names your own certificate authority.</p>
+Link-local addresses and the clouds' metadata services are always refused.
+Redirects are not followed, and no proxy is used. <code>SSL_CERT_FILE</code> names your own certificate authority.</p>
 <p>The secret is stored encrypted. The URL is not: admins and backups have it, and the audit log has its host.</p>
 
 <h1 id="reference"><a href="#reference">Reference</a></h1>
