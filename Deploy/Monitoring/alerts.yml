@@ -235,7 +235,7 @@ groups:
         annotations:
           summary: "A case without an assignee entered the queue {{ $labels.queue }} {{ $value | humanizeDuration }} ago."
           description: Tell the team's supervisor. casectl dashboard says why no agent gets it.
-          runbook: Deploy/Guide/terminal.md
+          runbook: Deploy/Guide/assignment.md
 
       - alert: CaseClusterArchiveRunOverdue
         expr: max by (job) (casecluster_archive_run_last_finished) == max by (job) (casecluster_archive_run_last_finished offset 26h)

@@ -169,4 +169,4 @@ def test_a_newcomer_answers_a_sample_and_sets_the_desk_up(post, node, browser, p
     answer_a_real_email(post, node, browser)
     remove_the_samples(mia)
     guide = (ROOT / "Deploy/Guide/install.md").read_text().split("## The first five minutes")[1].split("\n## ")[0]
-    assert set(re.findall(r'"([^"]+)"', " ".join(guide.split()))) <= mia.pressed
+    assert set() < set(re.findall(r"\*\*(.+?)\*\*", " ".join(guide.split()))) <= mia.pressed

@@ -1,6 +1,6 @@
-"""Counts the statistics again from `casectl export`, by the rules in Deploy/Guide/reports.md and by nothing else.
+"""Counts the statistics again from `casectl export`, by the rules in Protocol/Specs/statistics.md and by nothing else.
 
-The count is a second opinion. If it differs from the cluster's, read the guide before you read the cluster's code.
+The count is a second opinion. If it differs from the cluster's, read those rules before you read the cluster's code.
 """
 import collections
 import datetime

@@ -1,7 +1,7 @@
 import Primitives
 
 // A case keeps the few facts by which it is counted, so that each can be replaced or withdrawn later.
-// "How cases are counted" in `Deploy/Guide/reports.md` states these rules in words.
+// `Protocol/Specs/statistics.md` states these rules in words.
 
 extension [Milestone] {
     package subscript(kind: Milestone.Kind) -> Milestone? { first { $0.kind == kind } }

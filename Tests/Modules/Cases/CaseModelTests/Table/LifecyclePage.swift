@@ -30,7 +30,7 @@ enum LifecyclePage {
             <!-- Generated from TransitionTable.swift by LifecyclePageTests. Do not edit. -->
             # The lifecycle of a case
 
-            This page is generated from the table that the server follows. Anything that it does not list is refused.
+            Look up what a status means, and who may do what in it. The server refuses anything that this page does not list.
 
             ## Statuses
 
