@@ -97,6 +97,9 @@ package struct Coordinator: Sendable {
         case .shardChanged(let shard): return dispatcher.changed(shard, &attempts)
         case .shardRead(let attemptID, let page):
             guard attemptID.epoch == epoch else { return [] }
+            if let page, let shard = dispatcher.reads.key(of: attemptID.attempt) {
+                sweeps.read(shard, dueAt: page.dueAt)
+            }
             return dispatcher.read(attemptID.attempt, page, &attempts)
         case .presence(let report): return dispatcher.receive(report, &attempts)
         case .reservationUsed(let reservation, let wasAccepted):

@@ -64,7 +64,7 @@ package enum PlannerLimits {
     /// Caps the estimate of how far a shard's clock is behind the coordinator's, in milliseconds.
     /// Lags above ten minutes need no handling, because a clock alarm is raised before that.
     package static let lagMillisecondsMax: Int64 = 600_000
-    /// The interval in ticks for asking a shard when its next timer is due (one minute). Shards
-    /// also announce this time, but an announcement can be lost when the leader changes.
+    /// The ticks after a sweep (one minute) before a due time that was only read causes the next.
+    /// A read also shows timers that sweeps skip on purpose, such as those held after a restore.
     package static let recheckTicks: UInt64 = 600
 }

@@ -530,18 +530,23 @@ package struct DispatchPage: Hashable, Sendable, ProtoMessage {
     package var next: DispatchCursor
     /// True if the shard had no more data at the time of the read.
     package var isLast: Bool
+    /// The due time of the shard's earliest timer. Not set if it has none.
+    package var dueAt: Timestamp?
 
     package init(
         cases: [DispatchCase] = [],
         next: DispatchCursor,
-        isLast: Bool = false
+        isLast: Bool = false,
+        dueAt: Timestamp? = nil
     ) {
         self.cases = cases
         self.next = next
         self.isLast = isLast
+        self.dueAt = dueAt
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(4, self.dueAt)
         writer.plain(3, self.isLast)
         writer.plain(2, self.next)
         writer.repeated(1, self.cases)
@@ -551,5 +556,6 @@ package struct DispatchPage: Hashable, Sendable, ProtoMessage {
         self.cases = try reader.repeated(1)
         self.next = try reader.plain(2)
         self.isLast = try reader.plain(3)
+        self.dueAt = try reader.optional(4)
     }
 }

@@ -19,8 +19,8 @@ import Primitives
 /// The shard's clock may also catch up. To detect this, the planner tries half the estimated lag
 /// whenever that estimate is all that keeps a timer from being due.
 ///
-/// Due times come from sweep responses and shard announcements. They are kept only in memory,
-/// because the shards already store them.
+/// Due times come from sweep responses, shard announcements and the dispatcher's reads. They are
+/// kept only in memory, because the shards already store them.
 struct SweepPlanner: Sendable {
     /// The time at which a shard's next timer is due.
     private enum Due: Hashable, Sendable {
@@ -60,6 +60,8 @@ struct SweepPlanner: Sendable {
         /// It is kept apart from `due`, so that an outdated response to that command cannot
         /// overwrite it.
         var announced: Timestamp?
+        /// The earliest timer that a read has shown since the last sweep.
+        var read: Timestamp?
         var answeredAtTick: UInt64 = 0
     }
 
@@ -90,7 +92,9 @@ struct SweepPlanner: Sendable {
                 continue
             }
             #endif
-            if quiet >= PlannerLimits.recheckTicks { shards[position].due = .unknown }
+            if quiet >= PlannerLimits.recheckTicks, let time = shards[position].read {
+                shards[position].due = shards[position].due.earlier(time)
+            }
             shards[position].lag = Self.faded(shards[position].lag)
             if isDue(position) || mayBeDue(position) { slots.want(ShardID(UInt16(position))) }
         }
@@ -118,6 +122,12 @@ struct SweepPlanner: Sendable {
         return start(&attempts)
     }
 
+    /// Notes the shard's earliest timer as the dispatcher has read it. This finds a timer whose
+    /// announcement was lost, without a command in the shard's log.
+    mutating func read(_ shard: ShardID, dueAt: Timestamp?) {
+        shards[Int(shard.rawValue)].read = dueAt
+    }
+
     mutating func answered(
         _ attempt: UInt64,
         _ answer: ShardAnswer,
@@ -136,6 +146,7 @@ struct SweepPlanner: Sendable {
             return start(&attempts)
         }
         shards[position].answeredAtTick = ticks
+        shards[position].read = nil
         shards[position].lag = Self.shorter(
             min(shards[position].lag, shards[position].toldLag)
         )

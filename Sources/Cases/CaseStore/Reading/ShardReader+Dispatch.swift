@@ -12,11 +12,14 @@ extension ShardReader {
 
     /// Returns the page after the given cursor.
     package func dispatch(from cursor: DispatchCursor) throws(StoreError) -> DispatchPage {
-        switch cursor {
-        case .start: try dispatch(after: nil, feed: try state().feedPosition)
-        case .cases(let id, let position): try dispatch(after: id, feed: position)
-        case .feed(let position): try dispatch(afterItem: position)
-        }
+        var page =
+            switch cursor {
+            case .start: try dispatch(after: nil, feed: try state().feedPosition)
+            case .cases(let id, let position): try dispatch(after: id, feed: position)
+            case .feed(let position): try dispatch(afterItem: position)
+            }
+        page.dueAt = try nextDueAt()
+        return page
     }
 
     private func dispatch(after id: CaseID?, feed: UInt64) throws(StoreError) -> DispatchPage {

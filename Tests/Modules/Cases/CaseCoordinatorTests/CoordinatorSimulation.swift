@@ -269,7 +269,8 @@ struct CoordinatorSimulation {
                 deliver(.event(.shardAnswered(attemptID, answer)), to: term)
             }
         case .read(let shard, let place, let attemptID):
-            let page = shards[Int(shard.rawValue)].dispatch.page(from: place, limit: 20)
+            var page = shards[Int(shard.rawValue)].dispatch.page(from: place, limit: 20)
+            page.dueAt = shards[Int(shard.rawValue)].firstDue
             if !(isFaulty && chance(10)) { deliver(.event(.shardRead(attemptID, page)), to: term) }
         case .take(let id, let agent, let reservation):
             var command = CaseCommand(actor: .agent(agent), target: id, action: .assignToMe)

@@ -110,6 +110,17 @@ import Testing
         #expect(world.shards[1].firstDue == nil)
     }
 
+    /// Goal: a sweep is a write, so a shard gets none between the first and its earliest timer.
+    @Test func idleShardGetsNoSweeps() {
+        var world = CoordinatorSimulation(seed: 1, shardCount: 2)
+        world.addCase(to: 1, dueAt: world.now + .seconds(3_600))
+        world.elect()
+        world.run(milliseconds: 1_000)
+        let first = world.sweeps
+        world.run(milliseconds: 200_000)
+        #expect(first.count == 2 && world.sweeps == first)
+    }
+
     /// Goal: a shard that responds but makes no progress is not polled in a tight loop.
     @Test func stuckShardIsNotPolledInATightLoop() {
         var sweeps = SweepPlanner(epoch: Epoch(incarnation: 1, term: Term(1)), shardCount: 1)
