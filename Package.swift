@@ -359,8 +359,9 @@ let moduleTests = [
     suite(
         "Tests/Modules/Server/CaseServicesTests",
         uses: [
-            "CaseAPI", "CaseDirectory", "CaseModel", "CaseRuntime", "CaseServices", "CaseStore",
-            "DirectorySupport", "HTTP2Server", "Mail", "NextVersion", "Primitives", "RPC",
+            "CaseAPI", "CaseBackup", "CaseDirectory", "CaseModel", "CaseRuntime", "CaseServices",
+            "CaseStore", "DirectorySupport", "HTTP2Server", "Mail", "NextVersion", "Primitives",
+            "RPC",
             "RPCServer", "RaftCore", "ReplicaStore", "ShardRuntime", "TestSupport", "TestTraits",
         ]
     ),

@@ -29,6 +29,7 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
         var coordinator: Coordinator?
         var term = Term.zero
         var isBeginning = false
+        var isTicking = false
         var isStopped = false
         var zone: (name: String, rules: ZoneRules) = ("", .utc)
         /// The next due time that each shard has reported. It is used only for metrics.
@@ -73,6 +74,8 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
 
     /// The mailboxes that closings and reminders wait for.
     package let mailboxes = Mutex<(any MailboxProgress)?>(nil)
+    /// Gets the cluster's time at each tick, so that no other job must watch the clock.
+    package let onTick = Mutex<(@Sendable (Timestamp) -> Void)?>(nil)
 
     /// - Parameters:
     ///   - node: This node's ID.
@@ -111,14 +114,23 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
         state = .makeBoxSendingValue(LoopState(), eventLoop: system.replica.eventLoop)
     }
 
-    /// Starts the periodic tick.
+    /// Starts the periodic tick, which runs only while this node leads the system group.
     package func start() {
+        system.whenLeadershipChanges { [weak self] in self?.startTicking() }
+        startTicking()
+    }
+
+    private func startTicking() {
         let delay = TimeAmount.milliseconds(PlannerLimits.tickMillisecondsMax)
         eventLoop.execute { [self] in
+            guard system.isLeader, !exchange(&state.value.isTicking, with: true) else { return }
             _ = eventLoop.scheduleRepeatedTask(initialDelay: .zero, delay: delay) {
                 [weak self] task in
                 guard let self, !self.state.value.isStopped else { return task.cancel() }
                 self.tick()
+                guard !self.system.isLeader else { return }
+                self.state.value.isTicking = false
+                task.cancel()
             }
         }
     }
@@ -254,6 +266,7 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
             state.value.coordinator = nil
             return
         }
+        onTick.withLock { $0 }?(clock.now())
         let known = system.machine.state
         guard let cluster = known.cluster else { return }
         if leadership.term != state.value.term {

@@ -1,5 +1,6 @@
 import CaseDirectory
 import Primitives
+import RaftCore
 
 extension BackupHead {
     init(begunAt: Timestamp, shardCount: Int) {
@@ -49,6 +50,23 @@ extension BackupHead {
         for (position, progress) in zip(groups.indices, other.groups) {
             groups[position].merge(progress)
         }
+    }
+}
+
+/// Decides in which rounds a node writes its head. A restore ends at the oldest mark of all groups,
+/// so a change in any group, seen in a replica or in another node's head, needs new marks from all nodes.
+struct HeadSchedule {
+    /// The start of the last round that has stored a new mark for each group that the node leads.
+    var writtenAt = Timestamp.zero
+    private var changedAt = Timestamp.zero
+    private var seen: (head: BackupHead?, applied: [LogIndex]) = (nil, [])
+
+    mutating func isDue(_ head: BackupHead, applied: [LogIndex], at now: Timestamp) -> Bool {
+        var head = head
+        for group in head.groups.indices { head.groups[group].mark.time = .zero }
+        if seen != (head, applied) { (seen, changedAt) = ((head, applied), now) }
+        return head.isForked || now < writtenAt || writtenAt < changedAt + BackupLimits.settleTime
+            || writtenAt + BackupLimits.idleInterval <= now
     }
 }
 

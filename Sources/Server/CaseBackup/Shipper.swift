@@ -24,8 +24,8 @@ package final class Shipper: Sendable {
     /// backup target.
     let progress: Mutex<BackupHead>
     private let published = Mutex<BackupHead?>(nil)
-    /// Prevents concurrent runs of `ship`.
-    private let round = Mutex(())
+    /// Its lock prevents concurrent runs of `ship`.
+    private let round = Mutex(HeadSchedule())
     /// The Raft groups whose expired backup objects must still be deleted. A group is added when a
     /// new full copy of its store has been uploaded.
     let unexpired = Mutex<Set<GroupID>>([])
@@ -46,8 +46,10 @@ package final class Shipper: Sendable {
 
     /// Runs one backup round. Reads all nodes' progress, uploads new log entries and the IDs
     /// of erased cases, then saves this node's progress. This is a blocking call.
-    package func ship(_ replicas: [any BackupSource], members: [NodeID]) throws {
-        try round.withLock { _ in
+    ///
+    /// On an idle cluster most rounds only read. The round before the node stops, `isLast`, always writes.
+    package func ship(_ replicas: [any BackupSource], members: [NodeID], isLast: Bool) throws {
+        try round.withLock { schedule in
             // Check that the backup's manifest exists. If the backup volume is not mounted, writes
             // would silently go to the local disk.
             let manifest = try repository.manifest()
@@ -57,9 +59,15 @@ package final class Shipper: Sendable {
             // Read this node's own record too. It is ahead if a virtual machine was reverted
             // together with its memory.
             let stored = try repository.head(of: manifest, nodes: head == nil ? nil : members)
-            progress.withLock { $0.merge(stored) }
-
+            let known = progress.withLock { head in
+                head.merge(stored)
+                return head
+            }
+            let applied = replicas.map { ($0.storedMachine as any MachineFile).applied.index }
             let time = clock.now()
+            guard schedule.isDue(known, applied: applied, at: time) || isLast else {
+                return published.withLock { $0 = known }
+            }
             let leaders = replicas.confirmedLeaders().map {
                 ($0, ($0.storedMachine as any MachineFile).applied.index)
             }
@@ -77,6 +85,7 @@ package final class Shipper: Sendable {
             }
             try repository.put(next, as: "heads/\(node)")
             published.withLock { $0 = next }
+            if leaders.count == replicas.count(where: \.leads) { schedule.writtenAt = time }
         }
     }
 

@@ -61,6 +61,15 @@ package final class Features: Sendable {
         router.resolver = CaseNumberResolver(context: context)
         router.messageBytesMax = Self.requestBytesMax
 
+        let alarms = context.alarms
+        context.system.machine.listen { _ in alarms.ringAll() }
+        context.system.whenLeadershipChanges(alarms.ringAll)
+        for shard in context.shards { shard.whenLeadershipChanges(alarms.ringAll) }
+        coordinator.onTick.withLock { $0 = alarms.ring(dueBy:) }
+        jobs.append {
+            while await context.sleep(for: JobAlarms.safetyInterval) { alarms.ringAll() }
+        }
+
         let assignments = Assignments(context: context, coordinator: coordinator)
         let cases = CasesService(context: context, assignments: assignments)
         cases.register(in: &router)

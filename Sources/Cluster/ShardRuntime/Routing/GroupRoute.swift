@@ -56,6 +56,7 @@ package final class GroupRoute<Machine: RoutedMachine>: Sendable {
     package let reads = Mutex(Reads())
     private let parked = Atomic(0)
     private let sent = Mutex(ForwardedProposals<Outcome>())
+    private let leadershipListeners = Mutex<[@Sendable () -> Void]>([])
 
     /// Creates a route. `replica` is the local replica, or nil if this node has none at present.
     package init(
@@ -84,8 +85,14 @@ package final class GroupRoute<Machine: RoutedMachine>: Sendable {
         listen(to: replica)
     }
 
+    /// Adds a listener that is called on the local replica's event loop when its leadership changes.
+    package func whenLeadershipChanges(_ listener: @escaping @Sendable () -> Void) {
+        leadershipListeners.withLock { $0.append(listener) }
+    }
+
     private func listen(to replica: ReplicaHost<Machine>) {
         replica.whenLeadershipChanges { [weak self] leadership in
+            for listener in self?.leadershipListeners.withLock({ $0 }) ?? [] { listener() }
             guard let leader = leadership.leader else { return }
             self?.giveUpOthers(than: leader)
         }

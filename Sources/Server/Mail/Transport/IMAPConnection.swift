@@ -27,8 +27,7 @@ package final class IMAPConnection: @unchecked Sendable {
     /// million message UIDs.
     private static let responseBytesMax = IntakeLimits.mailBytesMax + (1 << 20)
     private static let readBytes = 64 << 10
-    /// How often a waiting call checks for cancellation, and whether a read is wanted. A scheduled
-    /// reply waits for that read.
+    /// How often a command that waits for the server checks for cancellation.
     private static let pollMilliseconds: Int32 = 50
 
     private let url: String
@@ -197,15 +196,19 @@ package final class IMAPConnection: @unchecked Sendable {
     }
 
     /// Returns after `time`, as soon as the server announces a change (IDLE, RFC 2177), or as soon
-    /// as `isWanted` returns true.
-    package func waitForMail(_ time: Duration, isWanted: () -> Bool) throws {
+    /// as `isWanted` returns true. That and cancellation are checked after each signal of `interrupt`.
+    package func waitForMail(
+        _ time: Duration,
+        interrupt: WaitInterrupt,
+        isWanted: () -> Bool
+    ) throws {
         guard !hasNewMail else { return }
         if capabilities.contains("IDLE"), try refusal({ try run("IDLE") }) != nil {
             capabilities.removeAll { $0 == "IDLE" }  // Poll instead.
         }
         let deadline = ContinuousClock.now + time
         while buffer.isEmpty, deadline > .now, !isWanted() {
-            _ = try receive(within: .milliseconds(Self.pollMilliseconds))
+            _ = try receive(within: deadline - .now, interrupt)
         }
         guard capabilities.contains("IDLE") else { return }
         try send("DONE")
@@ -277,10 +280,15 @@ package final class IMAPConnection: @unchecked Sendable {
         }
     }
 
-    private func receive(within time: Duration) throws -> Bool {
+    private func receive(within time: Duration, _ interrupt: WaitInterrupt? = nil) throws -> Bool {
         var (piece, count) = ([UInt8](repeating: 0, count: Self.readBytes), 0)
         guard
-            try retry(POLLIN, for: time, { curl_easy_recv(handle, &piece, Self.readBytes, &count) })
+            try retry(
+                POLLIN,
+                for: time,
+                interrupt: interrupt,
+                { curl_easy_recv(handle, &piece, Self.readBytes, &count) }
+            )
         else { return false }
         guard count > 0 else {
             throw MailServerError("\(url): the server closed the connection\(farewell)")
@@ -308,10 +316,11 @@ package final class IMAPConnection: @unchecked Sendable {
     }
 
     /// Calls `transfer` until it succeeds, and waits for the socket between attempts. Returns false
-    /// if `time` elapses first.
+    /// if `time` elapses first, or `interrupt` is signalled.
     private func retry(
         _ event: Int32,
         for time: Duration,
+        interrupt: WaitInterrupt? = nil,
         _ transfer: () -> CURLcode
     ) throws -> Bool {
         let deadline = ContinuousClock.now + time
@@ -322,8 +331,13 @@ package final class IMAPConnection: @unchecked Sendable {
             guard code == CURLE_AGAIN else {
                 throw MailServerError("\(url): the connection was lost\(farewell)")
             }
-            var socket = pollfd(fd: ccurl_socket(handle), events: Int16(event), revents: 0)
-            poll(&socket, 1, Self.pollMilliseconds)
+            var sockets = [
+                pollfd(fd: ccurl_socket(handle), events: Int16(event), revents: 0),
+                pollfd(fd: interrupt?.descriptor ?? -1, events: Int16(POLLIN), revents: 0),
+            ]
+            let rest = Int32(clamping: Int((deadline - .now) / .milliseconds(1)))
+            poll(&sockets, 2, interrupt == nil ? Self.pollMilliseconds : max(1, rest))
+            if interrupt?.take() == true { return false }
         }
         return false
     }

@@ -115,7 +115,7 @@ import Testing
         let (saved, now) = (WebhookProgress(incarnation: 1, positions: [0]), ContinuousClock.now)
         var schedule = FeedSchedule(saved)
         try refuse(&schedule, saved, through: 1, other: nil, now: now)
-        schedule.reread()
+        schedule.reread([0])
         #expect(schedule.begin(saved: saved, now: now + .seconds(2)) == [])
         schedule.changed([0])
         #expect(schedule.begin(saved: saved, now: now) == [])

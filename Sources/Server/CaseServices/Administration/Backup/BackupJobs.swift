@@ -9,12 +9,12 @@ import Synchronization
 /// Runs this node's backup jobs. The node uploads log entries and full store copies for the Raft
 /// groups that it leads. If it is the coordinator, it also runs drills (test restores).
 package final class BackupJobs: Sendable {
-    private enum Job: CaseIterable {
+    private enum Job {
         case entries, copies, drill
     }
 
-    /// How often each job polls for work. Polling is cheap, because it reads only in-memory state.
-    private static let pollInterval = Duration.milliseconds(250)
+    /// The shortest time between two rounds of a job.
+    private static let roundPause = Duration.milliseconds(250)
     /// For up to this long after `backup create`, uploads run without the usual pause, because an
     /// admin is waiting for the first backup.
     private static let eagerTime = TimeSpan.seconds(30)
@@ -90,9 +90,20 @@ package final class BackupJobs: Sendable {
             )
         }
         await withDiscardingTaskGroup { group in
-            for job in Job.allCases {
+            // The progress that a round of entries publishes decides when the other jobs are due.
+            let others = [Job.copies: JobAlarm(), .drill: JobAlarm()]
+            for (job, alarm) in others {
                 group.addTask { [self] in
-                    while await pause(Self.pollInterval) { await poll(for: job) }
+                    while await context.wait(for: alarm, after: Self.roundPause) {
+                        await poll(for: job)
+                    }
+                }
+            }
+            group.addTask { [self] in
+                let alarm = JobAlarm()
+                while await context.wait(for: alarm, after: Self.roundPause, atMost: timeToShip) {
+                    await poll(for: .entries)
+                    for other in others.values { other.ring() }
                 }
             }
             group.addTask { [self] in
@@ -109,7 +120,7 @@ package final class BackupJobs: Sendable {
     package func finish() async {
         guard shipper != nil, replicas.contains(where: \.leads) else { return }
         await withTaskGroup { group in
-            group.addTask { [self] in await attempt(.entries, ship) }
+            group.addTask { [self] in await attempt(.entries) { try await ship(isLast: true) } }
             group.addTask { _ = await pause(Self.lastRoundTime) }
             await group.next()
             group.cancelAll()
@@ -132,17 +143,28 @@ package final class BackupJobs: Sendable {
         }
     }
 
+    /// True while an admin waits for the first backup.
+    private var isEager: Bool {
+        guard let start = record?.plan.requestedAt else { return false }
+        return context.clock.now() < start + Self.eagerTime
+            && head?.groupsCopied(since: start) != context.shards.count + 1
+    }
+
+    /// The time from the end of `roundPause` to the next round of entries. Nil without a backup.
+    private var timeToShip: Duration? {
+        guard record != nil else { return nil }
+        guard !isEager, let due = state.withLock({ $0.notBefore[.entries] }) else { return .zero }
+        return due - .now - Self.roundPause
+    }
+
     private func poll(for job: Job) async {
         guard let record else { return }
         let isDue = state.withLock { $0.notBefore[job].map { $0 <= .now } ?? true }
-        let isEager =
-            context.clock.now() < record.plan.requestedAt + Self.eagerTime
-            && head?.groupsCopied(since: record.plan.requestedAt) != context.shards.count + 1
         switch (job, shipper) {
         case (.entries, _) where isDue || isEager:
             state.withLock { $0.notBefore[job] = .now + BackupLimits.interval }
             keepUnshipped()
-            await attempt(job, ship)
+            await attempt(job) { try await ship() }
             await reportProblem()
         case (.copies, let shipper?) where isDue: await copy(shipper)
         case (.drill, let shipper?)
@@ -184,7 +206,7 @@ package final class BackupJobs: Sendable {
         }
     }
 
-    private func ship() async throws {
+    private func ship(isLast: Bool = false) async throws {
         if shipper == nil, let plan = record?.plan {
             try await accounts.fetchKeys()
             let repository = try await Repository(rescue.open(plan))
@@ -201,7 +223,9 @@ package final class BackupJobs: Sendable {
         }
         guard let shipper else { return }
         let members = context.system.machine.state.activeMembers.map(\.id)
-        try await onThread { [replicas] in try shipper.ship(replicas, members: members) }
+        try await onThread { [replicas] in
+            try shipper.ship(replicas, members: members, isLast: isLast)
+        }
     }
 
     /// Uploads a full copy of each store that is due for one. If one copy fails, the others still

@@ -9,9 +9,9 @@ import ShardRuntime
 /// Raises the cluster version at an admin's request. Also reports this node's version to the system
 /// group, and propagates the cluster version to the shards.
 struct Upgrades: Sendable {
-    /// The interval between checks for a new cluster version. Only idle shards need this check.
+    /// The pause between checks for a new cluster version. Only idle shards need this check.
     /// Busy shards learn the version from case commands, which all carry it.
-    static let pollInterval = Duration.seconds(1)
+    private static let roundPause = Duration.seconds(1)
 
     let context: ServiceContext
     let log: RateLimitedLogger
@@ -41,19 +41,18 @@ struct Upgrades: Sendable {
 
     /// Runs until its task is cancelled.
     func run() async {
-        while true {
+        let alarm = JobAlarm()
+        repeat {
             do {
                 try await spread()
             } catch {
+                alarm.ring()
                 log.notice(
                     "failed to propagate the cluster version; retrying",
                     metadata: ["error": "\(error)"]
                 )
             }
-            // Check again after a pause, because nothing else would trigger a retry of a failed
-            // proposal. The sleep throws only on cancellation, when the node stops.
-            do { try await Task.sleep(for: Self.pollInterval) } catch { return }
-        }
+        } while await context.wait(for: alarm, after: Self.roundPause)
     }
 
     private func spread() async throws {

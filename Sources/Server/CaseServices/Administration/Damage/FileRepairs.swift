@@ -12,16 +12,21 @@ final class SuspectShards: ShardListener {
     /// a customer can ask for a lost file at will.
     private static let readPause = Duration.seconds(60)
 
+    let alarm = JobAlarm()
     private let due = Mutex<[ShardID: ContinuousClock.Instant]>([:])
     private let taken = Mutex<[ShardID: ContinuousClock.Instant]>([:])
 
     /// A snapshot brings along whatever damage its sender has.
-    func snapshotInstalled(_ shard: ShardID) { due.withLock { $0[shard] = .now } }
+    func snapshotInstalled(_ shard: ShardID) {
+        due.withLock { $0[shard] = .now }
+        alarm.ring()
+    }
 
     func noteDamagedRead(of shard: ShardID) {
         let last = taken.withLock { $0[shard] }
         let time: ContinuousClock.Instant = last.map { $0 + Self.readPause } ?? .now
         due.withLock { $0[shard] = min($0[shard] ?? time, time) }
+        alarm.ring()
     }
 
     /// Removes and returns a shard whose check is due.
@@ -30,6 +35,7 @@ final class SuspectShards: ShardListener {
         let shard = due.withLock { due -> ShardID? in
             let shard = due.filter { $0.value <= now }.keys.min()
             if let shard { due[shard] = nil }
+            if !due.isEmpty { alarm.ring() }
             return shard
         }
         if let shard { taken.withLock { $0[shard] = now } }
@@ -40,7 +46,7 @@ final class SuspectShards: ShardListener {
 /// Repairs damaged files from other replicas. A repair is a command of the shard's log, so it also
 /// reaches the replicas and the backup to which the damage has been copied.
 final class FileRepairs: Sendable {
-    private static let pollInterval = Duration.milliseconds(250)
+    private static let roundPause = Duration.milliseconds(250)
 
     let context: ServiceContext
     private let log: RateLimitedLogger
@@ -56,7 +62,7 @@ final class FileRepairs: Sendable {
 
     /// Checks the suspect shards until its task is cancelled.
     func run() async {
-        while await pause(Self.pollInterval) {
+        while await context.wait(for: context.suspectShards.alarm, after: Self.roundPause) {
             guard let shard = context.suspectShards.take() else { continue }
             do { try await check(shard) } catch {
                 context.suspectShards.noteDamagedRead(of: shard)

@@ -50,8 +50,10 @@ struct ReplicaComparison: Sendable {
 
     /// Runs until its task is cancelled.
     func run() async {
-        while await pause(Self.pollInterval) {
+        let alarm = JobAlarm()
+        while await context.wait(for: alarm, after: Self.pollInterval) {
             guard context.system.isLeader, let due = state.dueVerification else { continue }
+            alarm.ring()
             do {
                 try await perform(due)
             } catch is CancellationError {

@@ -17,6 +17,7 @@ struct ProblemReports: Sendable {
     /// Returns the problems of this node's disk and certificates, and of the model endpoints.
     let machine: @Sendable () -> [Problem]
     let log: RateLimitedLogger
+    private let alarm = JobAlarm()
 
     /// Runs until its task is cancelled.
     func run() async {
@@ -57,12 +58,13 @@ struct ProblemReports: Sendable {
                         : state.mailbox(address) != nil
                 }
             )
+            if state.member(context.node)?.problems != context.nodeProblems.own { alarm.ring() }
         } while await pause(Self.interval)
     }
 
     private func report() async {
         var last: (problems: [Problem], at: ContinuousClock.Instant)?
-        while await pause(Self.interval) {
+        while await context.wait(for: alarm, after: Self.interval) {
             let (state, own) = (context.system.machine.state, context.nodeProblems.own)
             guard let record = state.member(context.node), record.problems != own else { continue }
             if let last, last.at + Self.repeatTime > .now,

@@ -42,6 +42,7 @@ package final class ServiceContext: Sendable {
     let imageCopies = KeyedLock()
     let nodeProblems = NodeProblems()
     let suspectShards = SuspectShards()
+    let alarms = JobAlarms()
     /// Encrypts what grants no right: positions, and the keys of drafts. Its key never changes.
     let seal: TokenSeal
     /// Encrypts a ``SealedToken``. Its key follows the directory's token key.

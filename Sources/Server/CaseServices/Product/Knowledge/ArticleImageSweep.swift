@@ -10,12 +10,13 @@ import ShardRuntime
 /// after a change of the articles and with each archive run. A shard removes an image when it hears
 /// that again a day later.
 struct ArticleImageSweep {
-    private static let pollInterval = Duration.seconds(1)
+    private static let roundPause = Duration.seconds(1)
     /// The images of one command. Removing one may delete 5 MiB.
     private static let batchMax = 32
 
     private let context: ServiceContext
     private let log: RateLimitedLogger
+    private let alarm = JobAlarm()
     /// The articles' version and the archive run at each shard's last sweep.
     private var swept: [ShardID: [UInt64]] = [:]
     /// The images of each article's earlier versions, which are on disk only.
@@ -25,12 +26,15 @@ struct ArticleImageSweep {
     static func run(_ context: ServiceContext, log: RateLimitedLogger) async {
         var sweep = Self(context: context, log: log)
         var seen: UInt64 = 0
-        while await pause(pollInterval) {
+        while await context.wait(for: sweep.alarm, after: roundPause) {
             let version = context.system.machine.state.articlesVersion
             defer { seen = version }
             // An import is still running if the version has changed again.
-            guard version == seen, !context.isReadOnly else { continue }
-            await sweep.sweepShards(at: version)
+            if version != seen {
+                sweep.alarm.ring()
+            } else if !context.isReadOnly {
+                await sweep.sweepShards(at: version)
+            }
         }
     }
 
@@ -40,10 +44,8 @@ struct ArticleImageSweep {
 
     private mutating func sweepShards(at version: UInt64) async {
         var known: Set<SHA256Digest>?
-        for shard in context.shards where shard.isLeader {
-            guard let night = shard.local?.machine.store.state.night,
-                swept[shard.shard] != [version, night]
-            else { continue }
+        let night = context.system.machine.state.lastArchiveRun?.number ?? 0
+        for shard in context.shards where shard.isLeader && swept[shard.shard] != [version, night] {
             do {
                 let images = try await context.read(shard) { try $0.images() }
                 if !images.isEmpty, known == nil { known = try await namedImages() }
@@ -54,7 +56,7 @@ struct ArticleImageSweep {
                 try await send(unnamed, to: shard) { .releaseImages($0) }
                 swept[shard.shard] = [version, night]
             } catch {
-                // The next poll tries again.
+                alarm.ring()
                 log.notice("failed to sweep unused images", metadata: ["error": "\(error)"])
             }
         }

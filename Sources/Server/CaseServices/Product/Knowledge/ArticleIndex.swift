@@ -76,7 +76,7 @@ extension ArticleText {
 /// This node's index of the articles. It never answers from an older state than the caller's: a
 /// caller that comes right after a change waits until the changed blocks are cut again.
 final class ArticleIndex: Sendable {
-    static let pollInterval = Duration.milliseconds(500)
+    static let roundPause = Duration.milliseconds(500)
 
     private struct Built {
         let version: UInt64
@@ -112,10 +112,12 @@ final class ArticleIndex: Sendable {
     /// Builds the index ahead of the first question after a change. Runs until it is cancelled.
     func run(_ context: ServiceContext) async {
         var seen: UInt64 = 0
-        while await pause(Self.pollInterval) {
+        let alarm = JobAlarm()
+        while await context.wait(for: alarm, after: Self.roundPause) {
             let version = context.system.machine.state.articlesVersion
             // An import is still running if the version has changed again.
             defer { seen = version }
+            if version != seen { alarm.ring() }
             guard version > 0, version == seen else { continue }
             // The only error is this task's cancellation.
             _ = try? await articles(for: .staff, context)

@@ -51,10 +51,12 @@ final class ArticleVectors: Sendable {
         state.withLock { $0.endpoints = endpoints }
         defer { state.withLock { $0 = State() } }
         var done: (version: UInt64, space: EmbeddingSpace?) = (0, nil)
-        while await pause(ArticleIndex.pollInterval) {
+        let alarm = JobAlarm()
+        while await context.wait(for: alarm, after: ArticleIndex.roundPause) {
             let (directory, space) = (context.system.machine.state, endpoints.embeddingSpace)
             // The probes of `ModelEndpoints` find out when a failed endpoint works again.
             guard done != (directory.articlesVersion, space), failure == nil else { continue }
+            alarm.ring()
             do {
                 try await fetch(directory.articles, in: space, from: endpoints)
                 done = (directory.articlesVersion, space)

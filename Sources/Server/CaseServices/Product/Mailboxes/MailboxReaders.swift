@@ -15,8 +15,10 @@ import Synchronization
 final class MailboxReaders: MailboxProgress {
     /// The longest time between two reads, and between two attempts to connect.
     private static let interval = Duration.seconds(20)
-    /// How often the directory is checked for new mailboxes, keys and sign-ins.
+    /// How often a missing key is asked for, and a failed sign-in is checked for a correction.
     private static let checkInterval = Duration.milliseconds(500)
+    /// Short, because scheduled replies wait for a new coordinator's first read.
+    private static let roundPause = Duration.milliseconds(100)
     /// How often to update `emptiedAt`, the time at which a mailbox's inbox was last fully read.
     /// Each update costs a replicated command.
     private static let emptiedInterval = TimeSpan.seconds(6 * 3_600)
@@ -30,6 +32,10 @@ final class MailboxReaders: MailboxProgress {
         var readAt: [String: Timestamp] = [:]
         /// The mailboxes to read without waiting for new email.
         var wanted: Set<String> = []
+        var interrupts: [String: WaitInterrupt] = [:]
+
+        /// Makes the readers that wait for new email look at this state and the directory.
+        func interruptReaders() { for interrupt in interrupts.values { interrupt.signal() } }
     }
 
     private let accounts: MailAccounts
@@ -58,17 +64,21 @@ final class MailboxReaders: MailboxProgress {
         }
     }
 
-    func readNow() { state.withLock { $0.wanted = $0.running } }
+    func readNow() {
+        state.withLock {
+            $0.wanted = $0.running
+            $0.interruptReaders()
+        }
+    }
 
     /// Runs until its task is cancelled.
     func run() async {
         await withDiscardingTaskGroup { group in
+            group.addTask { await self.fetchKeys() }
+            let alarm = JobAlarm()
             repeat {
+                state.withLock { $0.interruptReaders() }
                 let directory = context.system.machine.state
-                await fetchKeys(
-                    for: directory.mailboxes.flatMap { [$0.secret, $0.smtpSecret] }
-                        + directory.mailProviders.map(\.secret)
-                )
                 guard context.system.isLeader, !directory.isClosed else { continue }
                 for mailbox in directory.mailboxes
                 where state.withLock({ $0.running.insert(mailbox.email).inserted }) {
@@ -77,35 +87,36 @@ final class MailboxReaders: MailboxProgress {
                         state.withLock {
                             $0.running.remove(mailbox.email)
                             $0.readAt[mailbox.email] = nil
+                            $0.interrupts[mailbox.email] = nil
                         }
+                        alarm.ring()
                     }
                 }
-            } while await awaitCheck()
-            state.withLock { $0.isStopping = true }
-        }
-    }
-
-    /// Waits for the next check, which comes early if this node becomes the coordinator: scheduled
-    /// replies wait for its first read. Returns false if the task is cancelled.
-    private func awaitCheck() async -> Bool {
-        let (wasLeader, parts) = (context.system.isLeader, 5)
-        for _ in 0..<parts where wasLeader || !context.system.isLeader {
-            guard await pause(Self.checkInterval / parts) else { return false }
-        }
-        return true
-    }
-
-    /// Fetches any missing decryption keys for `secrets` from peers. Every node does this in
-    /// advance, because the node that created a key may be down when the key is needed.
-    private func fetchKeys(for secrets: [[UInt8]]) async {
-        for secret in secrets {
-            do { _ = try await accounts.open(secret) } catch {
-                log.notice(
-                    "failed to decrypt a mailbox's credentials",
-                    metadata: ["reason": "\(error)"]
-                )
+            } while await context.wait(for: alarm, after: Self.roundPause)
+            state.withLock {
+                $0.isStopping = true
+                $0.interruptReaders()
             }
         }
+    }
+
+    /// Fetches any missing decryption keys for sign-ins from peers. Every node does this in
+    /// advance, because the node that created a key may be down when the key is needed.
+    private func fetchKeys() async {
+        let alarm = JobAlarm()
+        repeat {
+            let directory = context.system.machine.state
+            let secrets = directory.mailboxes.flatMap { [$0.secret, $0.smtpSecret] }
+            for secret in secrets + directory.mailProviders.map(\.secret) {
+                do { _ = try await accounts.open(secret) } catch {
+                    alarm.ring()
+                    log.notice(
+                        "failed to decrypt a mailbox's credentials",
+                        metadata: ["reason": "\(error)"]
+                    )
+                }
+            }
+        } while await context.wait(for: alarm, after: Self.checkInterval)
     }
 
     /// Returns the mailbox's current record. Nil if this node should no longer read it, or if it
@@ -125,6 +136,8 @@ final class MailboxReaders: MailboxProgress {
         while let mailbox = current(first) {
             let progress = reader.progress
             do {
+                let interrupt = try WaitInterrupt()
+                state.withLock { $0.interrupts[address] = interrupt }
                 let connection = try await accounts.connect(to: mailbox) { [self] in
                     current(first) == nil
                 }
@@ -133,7 +146,7 @@ final class MailboxReaders: MailboxProgress {
                     try await read(mailbox, reader, connection)
                     failures = 0
                     try await blocking { [self] in
-                        try connection.waitForMail(Self.interval) {
+                        try connection.waitForMail(Self.interval, interrupt: interrupt) {
                             state.withLock { $0.wanted.contains(address) }
                                 || current(first)?.backlog != mailbox.backlog
                         }

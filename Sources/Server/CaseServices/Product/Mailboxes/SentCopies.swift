@@ -35,6 +35,7 @@ final class SentCopies: Sendable {
     private let log: RateLimitedLogger
     private let stopAt = Mutex<ContinuousClock.Instant?>(nil)
     private let waiting = Mutex<[Copy]>([])
+    private let alarm = JobAlarm()
 
     init(accounts: MailAccounts, log: RateLimitedLogger) {
         (self.accounts, self.log) = (accounts, log)
@@ -57,6 +58,7 @@ final class SentCopies: Sendable {
             }
             return dropped
         }
+        alarm.ring()
         if dropped > 0 {
             log.notice("the queue for the Sent folder is full: dropped the oldest copy")
         }
@@ -73,8 +75,9 @@ final class SentCopies: Sendable {
 
     private func keepStoring() async {
         var retryAt: [String: (at: ContinuousClock.Instant, signedInAt: Timestamp)] = [:]
-        while await pause(Self.gatherTime) {
+        while await accounts.context.wait(for: alarm, after: Self.gatherTime) {
             for mailbox in mailboxesWithCopies() {
+                alarm.ring()
                 if let retry = retryAt[mailbox.email], retry.at > .now,
                     retry.signedInAt == mailbox.signedInAt
                 {

@@ -11,8 +11,7 @@ import ShardRuntime
 /// The system group grants each email before it is sent, and records it afterwards. So no two
 /// coordinators exceed the interval, and a crash in between repeats one email but loses no event.
 struct StaffNotifications: Sendable {
-    /// The interval at which the job looks at the cluster's clock.
-    private static let tick = Duration.milliseconds(500)
+    private static let roundPause = Duration.milliseconds(500)
     /// The time between two reads of the shards.
     private static let readInterval = TimeSpan.seconds(15)
     /// The age at which an event is emailed. By then every shard has committed what it has stamped
@@ -20,6 +19,17 @@ struct StaffNotifications: Sendable {
     private static let settleTime = TimeSpan.seconds(30)
     /// The number of people in one read of a shard. It limits the size of the response.
     private static let peoplePerRead = 20
+
+    /// Everything that a read's result depends on, apart from the time.
+    private struct Inputs: Equatable {
+        var people: [Actor] = []
+        /// Each shard's applied index. Nil if this node does not know it.
+        var applied: [UInt64?] = []
+    }
+
+    /// The time since which the inputs have been the same, and whether a read has found that they
+    /// leave nothing to send. An idle cluster is then not read again.
+    private typealias Rest = (inputs: Inputs, since: Timestamp, isDone: Bool)
 
     let accounts: MailAccounts
     let coordinator: CoordinatorHost
@@ -30,11 +40,14 @@ struct StaffNotifications: Sendable {
     /// Runs until its task is cancelled.
     func run() async {
         var dueAt = Timestamp.zero
-        while await pause(Self.tick) {
+        var rest: Rest = (Inputs(), .zero, false)
+        let alarm = JobAlarm()
+        while await context.wait(for: alarm, after: Self.roundPause) {
+            defer { alarm.ring(at: dueAt) }
             guard context.system.isLeader, context.clock.now() >= dueAt else { continue }
             dueAt = context.clock.now() + Self.readInterval
             do {
-                try await notify()
+                try await notify(&rest)
             } catch {
                 // The marks have not moved, so the next round finds the same events.
                 log.notice("failed to notify staff by email", metadata: ["reason": "\(error)"])
@@ -42,7 +55,7 @@ struct StaffNotifications: Sendable {
         }
     }
 
-    private func notify() async throws {
+    private func notify(_ rest: inout Rest) async throws {
         let (state, now) = (context.system.machine.state, context.clock.now())
         let people = state.notificationRecipients
         guard !people.isEmpty, state.linkNotSentReason == nil, !context.isReadOnly,
@@ -62,6 +75,16 @@ struct StaffNotifications: Sendable {
             due.append(.init(actor: actor, after: max(activeAt, mark.through)))
         }
         let through = now + TimeSpan(milliseconds: -Self.settleTime.milliseconds)
+        let inputs = Inputs(
+            people: due.map(\.actor),
+            applied: context.shards.map {
+                $0.reportsChanges ? $0.local?.machine.applied.index.rawValue : nil
+            }
+        )
+        if inputs != rest.inputs || inputs.applied.contains(nil) { rest = (inputs, now, false) }
+        guard !rest.isDone else { return }
+        // The margin is for a shard whose clock is ahead.
+        var isDone = rest.since + Self.readInterval <= through
         for start in stride(from: 0, to: due.count, by: Self.peoplePerRead) {
             let batch = Array(due[start...].prefix(Self.peoplePerRead))
             let read = ReadNotifications(recipients: batch, through: through)
@@ -69,9 +92,11 @@ struct StaffNotifications: Sendable {
             for id in batch.map(\.actor.id) {
                 let own = found.filter { $0.recipient == id }.sorted { $0.at < $1.at }
                 guard !own.isEmpty else { continue }
+                isDone = false
                 guard try await send(own, to: id, through: through) else { return }
             }
         }
+        rest.isDone = isDone
     }
 
     /// Returns false if the mail server takes no email now, so that the others keep their turns.

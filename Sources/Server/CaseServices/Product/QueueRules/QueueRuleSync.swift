@@ -8,8 +8,8 @@ import ShardRuntime
 /// Copies each queue's team and SLA targets to the shards that this node leads. Shards need
 /// their own copy, because applying a command must not read node-local state.
 struct QueueRuleSync: Sendable {
-    /// The interval between checks for shards whose copy of the queue settings is outdated.
-    static let pollInterval = Duration.seconds(1)
+    /// The pause between checks for shards whose copy of the queue settings is outdated.
+    private static let roundPause = Duration.seconds(1)
 
     let context: ServiceContext
     let log: RateLimitedLogger
@@ -18,27 +18,30 @@ struct QueueRuleSync: Sendable {
     func run() async {
         var version: UInt64 = 0
         var service: [QueueID: QueueService] = [:]
-        while !Task.isCancelled {
+        let alarm = JobAlarm()
+        repeat {
             let state = context.system.machine.state
             if state.directoryVersion != version {
                 (version, service) = (state.directoryVersion, state.service)
+                // A command with the previous settings may still be on its way, so check twice.
+                alarm.ring()
             }
             for shard in context.shards where shard.isLeader {
                 guard let applied = shard.local?.machine.store.state, applied.service != service,
                     applied.serviceVersion < version
                 else { continue }
+                alarm.ring()
                 do {
                     try await Self.notify(shard, version, service, context)
                 } catch {
-                    // Only log the error. The next poll tries again.
+                    // Only log the error. The next round tries again.
                     log.notice(
                         "failed to send SLA targets to a shard",
                         metadata: ["error": "\(error)"]
                     )
                 }
             }
-            do { try await Task.sleep(for: Self.pollInterval) } catch { return }
-        }
+        } while await context.wait(for: alarm, after: Self.roundPause)
     }
 
     /// Sends each queue's team and SLA targets to a shard. If a queue has a new team, its cases
@@ -65,8 +68,7 @@ struct QueueRuleSync: Sendable {
             for shard in context.shards {
                 group.addTask {
                     do { try await notify(shard, version, service, context) } catch {
-                        // Ignore the error. The shard's leader also polls for new SLA targets
-                        // every second.
+                        // Ignore the error. The shard's leader also sends the new SLA targets.
                     }
                 }
             }

@@ -21,7 +21,7 @@ final class TriggerWaitJob: Sendable {
     private static let wholeScanInterval = TimeSpan.seconds(3_600)
     /// Scans overlap by this, because a shard's clock may be behind this node's.
     private static let overlap = TimeSpan.seconds(10)
-    private static let tick = Duration.milliseconds(500)
+    private static let roundPause = Duration.milliseconds(500)
     /// The most cases of one shard that get another look in one scan.
     private static let retriesMax = 1_000
 
@@ -63,7 +63,8 @@ final class TriggerWaitJob: Sendable {
         await withDiscardingTaskGroup { group in
             var (plan, version, wholeScanAt) = (Plan(), UInt64.max, Timestamp.zero)
             var leadsSince: Timestamp?
-            while await context.sleep(for: Self.tick) {
+            let alarm = JobAlarm()
+            while await context.wait(for: alarm, after: Self.roundPause) {
                 let (state, now) = (context.system.machine.state, context.clock.now())
                 let set = context.compiledTriggers.current(in: state)
                 guard !set.waits.isEmpty, context.system.isLeader, !state.isOnHold,
@@ -101,8 +102,11 @@ final class TriggerWaitJob: Sendable {
                     group.addTask { [self] in
                         let next = await scan(shard, before, query, leadingSince: start, at: now)
                         progress.withLock { if $0.round == round { $0.scans[shard] = next } }
+                        alarm.ring()
                     }
                 }
+                let times = progress.withLock { $0.scans.compactMap(\.nextAt) }
+                alarm.ring(at: times.reduce(wholeScanAt, min))
             }
         }
     }

@@ -12,9 +12,10 @@ import Synchronization
 /// A position is saved only after its change has been handled, so a new coordinator repeats about a
 /// second of changes and loses none.
 actor FeedJob: ShardListener {
-    private static let tick = Duration.milliseconds(500)
+    /// The pause between checks for changed settings, and for the end of a failed step's pause.
+    private static let roundPause = Duration.milliseconds(500)
     private static let saveInterval = Duration.seconds(1)
-    /// All shards are read this often, because a replica that lags or moves reports no changes.
+    /// A shard is read this often while its local replica lags, and so reports no changes.
     private static let rereadInterval = Duration.seconds(10)
 
     /// One follower of the feeds in one term as coordinator. Steps of an earlier term end in their own.
@@ -41,7 +42,10 @@ actor FeedJob: ShardListener {
     private let elsewhere: RemoteFeeds
     private let isFollowing = Atomic(false)
     private let changedShards = Mutex<Set<Int>>([])
-    private let alarms = AsyncStream<Void>.makeStream(bufferingPolicy: .bufferingNewest(1))
+    /// Begins steps without a pause.
+    private let wakes = AsyncStream<Void>.makeStream(bufferingPolicy: .bufferingNewest(1))
+    private let roundAlarm = JobAlarm()
+    private let saveAlarm = JobAlarm()
     private var runs: [TextKey: Run] = [:]
     private var triggers: Follower?
     private var steps: [UInt64: Task<Void, Never>] = [:]
@@ -60,19 +64,27 @@ actor FeedJob: ShardListener {
     nonisolated func shardChanged(_ shard: ShardID) {
         guard isWatching else { return }
         changedShards.withLock { _ = $0.insert(Int(shard.rawValue)) }
-        alarms.continuation.yield()
+        wakes.continuation.yield()
     }
 
     /// Runs until its task is cancelled.
     func run() async {
         await withDiscardingTaskGroup { group in
-            group.addTask { [alarms, context] in
-                while await context.sleep(for: Self.tick) { alarms.continuation.yield() }
+            group.addTask { [wakes, context, roundAlarm] in
+                while await context.wait(
+                    for: roundAlarm,
+                    after: Self.roundPause,
+                    atMost: Self.rereadInterval
+                ) {
+                    wakes.continuation.yield()
+                }
             }
-            group.addTask { [context] in
-                while await context.sleep(for: Self.saveInterval) { await self.save() }
+            group.addTask { [context, saveAlarm] in
+                while await context.wait(for: saveAlarm, after: Self.saveInterval) {
+                    await self.save()
+                }
             }
-            for await _ in alarms.stream { beginSteps() }
+            for await _ in wakes.stream { beginSteps() }
         }
         isFollowing.store(false, ordering: .relaxed)
         for step in steps.values { step.cancel() }
@@ -97,11 +109,14 @@ actor FeedJob: ShardListener {
         guard isWatching else { return }
         elsewhere.poll(while: { self.isWatching }, changed: { self.shardChanged($0) })
         let changed = changedShards.withLock { exchange(&$0, with: []) }
-        let rereads = rereadAt <= .now
-        if rereads { rereadAt = .now + Self.rereadInterval }
+        var stale: [Int] = []
+        if rereadAt <= .now {
+            rereadAt = .now + Self.rereadInterval
+            stale = context.shards.indices.filter { !context.shards[$0].reportsChanges }
+        }
         for follower in runs.values.map(\.follower) + [triggers].compactMap({ $0 }) {
             follower.schedule.changed(changed)
-            if rereads { follower.schedule.reread() }
+            follower.schedule.reread(stale)
         }
         if let triggers {
             let runner = TriggerRunner(context: context)
@@ -131,9 +146,11 @@ actor FeedJob: ShardListener {
                 let outcome = await perform(step, with: work)
                 follower.schedule.end(step, outcome, now: .now)
                 steps[number] = nil
-                alarms.continuation.yield()
+                wakes.continuation.yield()
+                saveAlarm.ring()
             }
         }
+        if follower.schedule.isPaused { roundAlarm.ring() }
     }
 
     /// Ends the pauses after anything that may have repaired the webhook.
@@ -190,9 +207,11 @@ actor FeedJob: ShardListener {
                     state.identityProvider?.secret ?? []
                 ]
             if sealed.contains(where: { context.secretKeys.open($0) == nil }) {
+                saveAlarm.ring()
                 try await accounts.fetchKeys()
             }
         } catch {
+            saveAlarm.ring()
             log.notice("failed to save the feeds' positions", metadata: ["reason": "\(error)"])
         }
     }

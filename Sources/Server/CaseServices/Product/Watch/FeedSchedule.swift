@@ -84,9 +84,14 @@ struct FeedSchedule {
         for shard in changed { (shards[shard].mayHaveNews, shards[shard].hasGrown) = (true, true) }
     }
 
-    /// Has every shard read again, without ending a pause.
-    mutating func reread() {
-        for shard in shards.indices { shards[shard].mayHaveNews = true }
+    /// Has these shards read again, without ending a pause.
+    mutating func reread(_ stale: [Int]) {
+        for shard in stale { shards[shard].mayHaveNews = true }
+    }
+
+    /// True if a step will begin when its pause ends.
+    var isPaused: Bool {
+        shards.contains { $0.mayHaveNews && !$0.isRunning && $0.notBefore != nil }
     }
 
     mutating func retryAtOnce() {

@@ -13,6 +13,8 @@ import Synchronization
 final class RemoteFeeds: Sendable {
     /// The polling interval, short enough that users notice no delay.
     static let milliseconds: Int64 = 200
+    /// The interval while every shard has a replica here, at which a move of one is noticed.
+    private static let restMilliseconds: Int64 = 1_000
 
     typealias PageReply = @Sendable (Result<FeedPage, WireError>) -> Void
 
@@ -74,9 +76,11 @@ final class RemoteFeeds: Sendable {
             return state.isPolling
         }
         guard goesOn else { return }
-        for shard in context.shards where !shard.readsHere { poll(at: shard, changed) }
+        let remote = context.shards.filter { !$0.readsHere }
+        for shard in remote { poll(at: shard, changed) }
+        let pause = remote.isEmpty ? Self.restMilliseconds : Self.milliseconds
         let eventLoop = context.system.replica.eventLoop
-        eventLoop.scheduleTask(in: .milliseconds(Self.milliseconds)) { [weak self] in
+        eventLoop.scheduleTask(in: .milliseconds(pause)) { [weak self] in
             self?.next(isWatched, changed)
         }
     }

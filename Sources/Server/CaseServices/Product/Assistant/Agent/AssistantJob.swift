@@ -2,6 +2,7 @@ import CaseDirectory
 import CaseModel
 import CaseRuntime
 import CaseStore
+import NIOCore
 import Primitives
 import ShardRuntime
 import Synchronization
@@ -12,8 +13,8 @@ import Synchronization
 /// expects the version that it was decided on. A new leader therefore goes on where the old one
 /// stopped, and of two answers only one is accepted.
 final class AssistantJob: ShardListener {
-    /// The interval at which the job notices a new leadership or a changed switch, and tries again.
-    private static let tick = Duration.milliseconds(250)
+    /// The pause between checks for a new leadership or a changed switch, and between retries.
+    private static let roundPause = Duration.milliseconds(250)
     /// The number of one shard's cases that are read and handled at once.
     private static let batchMax = 16
 
@@ -22,6 +23,7 @@ final class AssistantJob: ShardListener {
     private let wakes: [(stream: AsyncStream<Void>, continuation: AsyncStream<Void>.Continuation)]
     /// The shards in which a case may be waiting.
     private let changed = Mutex<Set<ShardID>>([])
+    private let alarm = JobAlarm()
 
     init(context: ServiceContext, log: RateLimitedLogger) {
         (self.context, self.log) = (context, log)
@@ -43,14 +45,14 @@ final class AssistantJob: ShardListener {
             guard let self, passed.hint == .left, passed.outline.assignee == .assistant,
                 Int(passed.id.shard.rawValue) < wakes.count
             else { return }
-            // The next tick wakes the shard, so another node has time to say that the visitor is there.
             changed.withLock { _ = $0.insert(passed.id.shard) }
+            // The pause gives another node time to say that the visitor is there.
+            context.system.eventLoop.scheduleTask(in: .init(Self.roundPause), alarm.ring)
         }
         await withDiscardingTaskGroup { group in
             for number in wakes.indices { group.addTask { await self.serve(number) } }
-            // An idle cluster wakes no shard's task.
             var known: (directory: UInt64, leads: [Bool])?
-            while await pause(Self.tick) {
+            while await context.wait(for: alarm, after: Self.roundPause) {
                 let version = context.system.machine.state.directoryVersion
                 let leads = context.shards.map(mayWork)
                 let isSame = known?.directory == version && known?.leads == leads
@@ -85,6 +87,7 @@ final class AssistantJob: ShardListener {
                 served = queues
             } catch {
                 changed.withLock { _ = $0.insert(id) }
+                alarm.ring()
                 log.notice("the AI agent failed; retrying", metadata: ["error": "\(error)"])
             }
         }

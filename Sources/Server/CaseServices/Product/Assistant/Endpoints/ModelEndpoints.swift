@@ -251,12 +251,17 @@ final class ModelEndpoints: Sendable {
     }
 
     private func watch(_ kind: Kind) async {
-        var wait = Duration.seconds(1)
-        while await pause(wait) {
-            // `attempt` records the outcome.
-            if case .slow = health(of: kind)?.failure, kind == .embeddings { try? await warmUp() }
-            if failure(of: kind) != nil { try? await probe(kind) }
-            wait = failure(of: kind) == nil ? .seconds(1) : min(wait * 2, Self.probePauseMax)
+        let alarm = JobAlarm()
+        while await accounts.context.wait(for: alarm, after: .zero) {
+            var wait = Duration.seconds(1)
+            while failure(of: kind) != nil, await pause(wait) {
+                // `attempt` records the outcome.
+                if case .slow = health(of: kind)?.failure, kind == .embeddings {
+                    try? await warmUp()
+                }
+                if failure(of: kind) != nil { try? await probe(kind) }
+                wait = min(wait * 2, Self.probePauseMax)
+            }
         }
     }
 
@@ -294,6 +299,9 @@ final class ModelEndpoints: Sendable {
     private func record(_ failure: EndpointError?, of kind: Kind, at endpoint: ModelEndpoint) {
         // A slow request may end after the settings have changed.
         guard endpoint == self.endpoint(kind) else { return }
+        let hadFailed = self.failure(of: kind) != nil
+        // The probes begin with a failure, and `ArticleVectors` waits for its end.
+        defer { if hadFailed || failure != nil { accounts.context.alarms.ringAll() } }
         state.withLock {
             let before = $0.health[kind].flatMap { $0.endpoint == endpoint ? $0.failures : nil }
             $0.health[kind] = Health(
