@@ -328,7 +328,7 @@ let moduleTests = [
         "Tests/Modules/Cluster/ShardRuntimeTests",
         uses: [
             "DiskSimulator", "Primitives", "RaftCore", "ReplicaDriver", "ReplicationLog",
-            "ShardRuntime", "TestSupport", "TestTraits",
+            "ShardRuntime", "TestSupport", "TestTraits", "NIOCore", "NIOEmbedded",
         ]
     ),
     suite(

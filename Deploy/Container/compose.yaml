@@ -59,7 +59,7 @@ x-node: &node
     start_period: 60s
   # A node has a few dozen threads, regardless of load.
   pids_limit: 512
-  # Enough for a small cluster. Caches and the retained log grow up to it.
+  # Enough for a small cluster. Caches grow up to it.
   mem_limit: 2g
 
 services:

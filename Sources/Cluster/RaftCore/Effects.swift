@@ -26,6 +26,14 @@ package struct ReadState: Hashable, Sendable {
     package var context: [UInt8]
 }
 
+/// A request to read evicted entries from the durable log, for a follower that lacks them.
+package struct EntryLoad: Hashable, Sendable {
+    package let peer: NodeID
+    package let indexes: ClosedRange<LogIndex>
+    /// The limit on payload bytes. The first entry is read regardless of its size.
+    package let bytesMax: Int
+}
+
 /// The work that the Raft core hands to its driver. Perform it in this order:
 ///
 /// 1. Write `snapshot` to the log, then `entries` and `hardState` in one write. Also add `snapshot`
@@ -62,6 +70,9 @@ package struct Effects: Sendable {
     /// True if a follower needs a snapshot and storage has no suitable one. The driver should
     /// snapshot the applied state. The core checks for it again at the next heartbeat.
     package internal(set) var wantsSnapshot = false
+    /// The evicted entries that followers need next. The driver answers each with `.loaded`. The
+    /// core repeats a request until then, at the latest with the next heartbeat.
+    package internal(set) var loads: [EntryLoad] = []
     /// The reads whose read index has been confirmed.
     package internal(set) var readStates: [ReadState] = []
 }

@@ -27,6 +27,8 @@ package enum Event: Sendable {
     /// Reports whether a snapshot reached the given node. The driver must report every snapshot
     /// sent. Replication to the node pauses until this report or the node's own response arrives.
     case reportSnapshot(NodeID, arrived: Bool)
+    /// Delivers the entries that `Effects.loads` requested for the given node.
+    case loaded([LogEntry], for: NodeID)
     /// If true, this replica starts no elections, even for a leadership transfer. It still
     /// replicates and votes, and if it is the leader it does not step down. A group's only voter
     /// ignores this setting, because no other replica could lead.

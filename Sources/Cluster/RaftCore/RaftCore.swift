@@ -65,6 +65,7 @@ package struct RaftCore: Sendable {
     var messagesAfterWrite: [Message] = []
     var readStates: [ReadState] = []
     var wantsSnapshot = false
+    var loads: [EntryLoad] = []
     var takenSoftState: SoftState
     var takenHardState: HardState
     /// The storage writes that have not been confirmed yet, oldest first.
@@ -92,7 +93,7 @@ package struct RaftCore: Sendable {
         guard applied <= storage.lastIndex else {
             throw .appliedBeyondLog(applied: applied, lastIndex: storage.lastIndex)
         }
-        guard applied.next >= storage.firstIndex else {
+        guard applied >= storage.memoryBase.index else {
             throw .appliedBehindLog(applied: applied, firstIndex: storage.firstIndex)
         }
         self.settings = settings
@@ -165,6 +166,8 @@ package struct RaftCore: Sendable {
             peerUnreachable(peer)
         case .reportSnapshot(let peer, let arrived):
             snapshotReported(peer, arrived: arrived)
+        case .loaded(let entries, let peer):
+            if role == .leader { sendAppend(to: peer, evenEmpty: false, loaded: entries) }
         case .forgetLeader:
             forgetLeader()
         case .holdBack(let isHeld):

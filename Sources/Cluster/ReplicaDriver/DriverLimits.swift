@@ -15,33 +15,15 @@ package struct DriverLimits: Sendable {
     /// refused as overload.
     package var readsMax = 8_192
 
-    /// How many payload bytes of already checkpointed entries the log keeps. They let a briefly
-    /// absent follower catch up without a snapshot. A single-member group keeps none.
-    package var retainedBytes = 16 << 20
-    /// The maximum number of already checkpointed entries that the log keeps. `retainedBytes` alone
-    /// would not bound memory, because it counts only payloads and small entries are mostly
-    /// overhead.
-    package var retainedEntries = 65_536
-    /// The size above which a log entry counts as large. Such entries hold an uploaded file or a
-    /// mail with attachments.
-    static let largeEntryBytes = 512 << 10
-    /// A large entry counts this many times its size against `retainedBytes`, so that fewer large
-    /// entries stay in memory. This leaves memory for parsing the large mails that produce such
-    /// entries.
-    static let largeEntryWeight = 4
-    /// The maximum log bytes retained for an active but lagging member. A member that lags further
-    /// needs a snapshot. This bounds memory, and is four times `retainedBytes`.
-    package var heldBytesMax = 64 << 20
-    /// The maximum bytes of log that the leader keeps for a member while it receives a snapshot,
-    /// and for `progressTicksMax` ticks afterwards.
-    ///
-    /// The limit must cover all writes made during a long transfer. Otherwise the member would
-    /// immediately need another snapshot. Few groups use this much at once, because a node sends
-    /// and receives only two snapshots at a time.
-    package var heldForSnapshotBytesMax = 512 << 20
-    /// The leader stops keeping old log entries for a lagging member that makes no progress for
-    /// this many ticks (one minute in production).
-    package var progressTicksMax: UInt64 = 2_400
+    /// The maximum bytes of checkpointed entries that stay in memory for a lagging member. If it
+    /// needs more, they are evicted, and read from the durable log.
+    package var cachedBytesMax = 16 << 20
+    /// The same while a snapshot is being created or sent. It is higher, so that an erasure, which
+    /// empties the durable log, does not make a long transfer useless.
+    package var cachedForSnapshotBytesMax = 64 << 20
+    /// A follower that is catching up stops acknowledging while its store lacks this many bytes of
+    /// entries. They wait in memory, and the log is written far faster than the store.
+    package var unappliedBytesMax = 4 << 20
 
     /// Whether a new commit index is delayed by up to one tick, so that the next append can carry
     /// it instead of a separate message. See `ReplicaDriver.holdNotices`.

@@ -61,6 +61,7 @@ extension ReplicaDriver {
         if !effects.committed.isEmpty { deliver(effects.committed) }
         for state in effects.readStates { grant(state) }
         if effects.wantsSnapshot { makeCopyIfNone() }
+        for request in effects.loads { load(request) }
     }
 
     private mutating func write(_ effects: Effects) {
@@ -78,7 +79,7 @@ extension ReplicaDriver {
     }
 
     private mutating func send(_ messages: [Message]) {
-        let messages = holdNotices(of: sayingCommit(messages))
+        let messages = holdNotices(of: sayingCommit(throttlingCatchUp(messages)))
         guard !messages.isEmpty else { return }
         guard messages.contains(where: { $0.kind == .snapshot }) else {
             return ports.send(messages)
@@ -94,7 +95,7 @@ extension ReplicaDriver {
     /// because its commit index may be outdated until then.
     ///
     /// Also adds the term of the entry at `commit`, by which a follower notices that its own entry
-    /// there is not the one that it acknowledged.
+    /// there is not the one that it acknowledged, and the index after which the log is needed.
     private func sayingCommit(_ messages: [Message]) -> [Message] {
         guard messages.contains(where: { $0.kind == .heartbeat }), raft.hasCommittedInTerm else {
             return messages
@@ -104,6 +105,7 @@ extension ReplicaDriver {
             guard message.kind == .heartbeat else { return message }
             var message = message
             message.index = commit
+            message.rejectHint = retention.neededAfter
             message.logTerm = raft.storage.term(at: message.commit) ?? .zero
             return message
         }

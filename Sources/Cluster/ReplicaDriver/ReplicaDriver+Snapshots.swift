@@ -11,12 +11,6 @@ struct SnapshotCopies {
     var refusals: [(node: NodeID, ticks: Int)] = []
     /// The existing snapshots, oldest first. The Raft core sends the newest one to followers.
     var made: [Copy] = []
-    /// For each node that is sent a snapshot, the tick until which the leader keeps extra log
-    /// entries for that node. The value is `.max` during the transfer.
-    var receivers: [NodeID: UInt64] = [:]
-    /// The match index of each lagging member, and the tick at which that member last made
-    /// progress.
-    var progress: [NodeID: (match: LogIndex, tick: UInt64)] = [:]
 
     struct Copy {
         let id: SnapshotID
@@ -79,26 +73,21 @@ extension ReplicaDriver {
         }
         copies.made[slot].sends += 1
         copies.made[slot].ticksUnused = 0
-        copies.receivers[message.to] = .max
-        copies.progress[message.to]?.tick = ticks
+        retention.assumed[message.to] = id.index
         ports.sendSnapshot(message)
-    }
-
-    /// Records progress in a snapshot transfer, so that the leader keeps retaining entries for the
-    /// member.
-    package mutating func snapshotProgressed(to node: NodeID) {
-        copies.progress[node]?.tick = ticks
     }
 
     /// Reports whether the receiver accepted a snapshot sent with `sendSnapshot`.
     package mutating func snapshotSent(_ id: SnapshotID, to node: NodeID, arrived: Bool) {
         raft.step(.reportSnapshot(node, arrived: arrived))
-        copies.receivers[node] = arrived ? ticks + limits.progressTicksMax : nil
+        if !arrived { retention.assumed[node]? = .zero }
         copies.refusals.removeAll { $0.node == node }
         if !arrived { copies.refusals.append((node, limits.snapshotRetryTicks)) }
         guard let slot = copies.made.firstIndex(where: { $0.id == id }) else { return }
         copies.made[slot].sends -= 1
         copies.made[slot].ticksUnused = 0
+        // Free the disk space, and let the node's other groups create their snapshots.
+        if arrived, copies.refusals.isEmpty { copies.made[slot].isStale = true }
         assert(copies.made[slot].sends >= 0, "each send is answered once")
         dropStaleCopies()
     }
@@ -119,11 +108,11 @@ extension ReplicaDriver {
 
     mutating func forgetCopyUnlessSent() {
         for slot in copies.made.indices { copies.made[slot].isStale = true }
-        (copies.receivers, copies.progress) = ([:], [:])
+        retention.assumed = [:]
         dropStaleCopies()
     }
 
-    private mutating func dropStaleCopies() {
+    mutating func dropStaleCopies() {
         for copy in copies.made where copy.isStale {
             // Keep the Raft core from starting new transfers of an outdated snapshot. Its file is
             // deleted once the running transfers have ended.
@@ -161,90 +150,5 @@ extension ReplicaDriver {
         precondition(id.index >= applied, "a snapshot brings the store back")
         applied = id.index
         releaseReads()
-    }
-
-    // MARK: Compaction
-
-    /// Compacts the in-memory log after a checkpoint has made the store durable up to `index`.
-    /// Keeps the entries that followers may still need.
-    /// - Returns: The index up to which the durable log may be compacted.
-    package mutating func compact(through index: LogIndex) -> LogIndex {
-        #if CASECLUSTER_FAULTS
-        let safe = DeliberateFault.compactsAheadOfCheckpoint.isOn ? applied : min(index, applied)
-        #else
-        let safe = min(index, applied)
-        #endif
-        var end = indexToKeepBehind(safe)
-        if let (shipped, bytesMax) = unshipped, shipped < end {
-            end = min(
-                end,
-                max(shipped, self.index(before: safe, bytesMax: bytesMax, entriesMax: .max))
-            )
-        }
-        raft.storage.compact(through: end)
-        let base = raft.storage.base.index
-        for slot in copies.made.indices where copies.made[slot].id.index < base {
-            copies.made[slot].isStale = true
-        }
-        dropStaleCopies()
-        return min(base, safe)
-    }
-
-    /// Returns the index up to which the log can be compacted. It stays behind `safe`, the
-    /// checkpointed index, by a configured margin. The margin grows, up to a limit, while a lagging
-    /// member is catching up.
-    private mutating func indexToKeepBehind(_ safe: LogIndex) -> LogIndex {
-        let status = raft.status
-        guard status.configuration.members.count > 1 else { return safe }
-        let retained = index(
-            before: safe,
-            bytesMax: limits.retainedBytes,
-            entriesMax: limits.retainedEntries,
-            largeWeight: DriverLimits.largeEntryWeight
-        )
-        var end = retained
-        for member in status.progress where member.id != id && member.progress.recentActive {
-            let progress = member.progress
-            let needed = progress.state == .snapshot ? progress.pendingSnapshot : progress.match
-            guard needed < end, isGettingOn(member.id, progress.match) else { continue }
-            let bytesMax =
-                copies.receivers[member.id].map { $0 >= ticks } ?? false
-                ? limits.heldForSnapshotBytesMax : limits.heldBytesMax
-            let held = index(before: safe, bytesMax: bytesMax, entriesMax: .max)
-            end = min(end, max(needed, held))
-        }
-        return end
-    }
-
-    /// Whether a lagging member has made progress within `progressTicksMax`.
-    private mutating func isGettingOn(_ node: NodeID, _ match: LogIndex) -> Bool {
-        guard let known = copies.progress[node], match <= known.match else {
-            copies.progress[node] = (match, ticks)
-            return true
-        }
-        return ticks - known.tick <= limits.progressTicksMax
-    }
-
-    /// Returns the index up to which the log must be compacted so that the remaining entries
-    /// through `last` fit in `bytesMax` and `entriesMax`.
-    private func index(
-        before last: LogIndex,
-        bytesMax: Int,
-        entriesMax: Int,
-        largeWeight: Int = 1
-    ) -> LogIndex {
-        let base = raft.storage.base.index
-        guard last > base else { return last }
-        let kept = raft.storage.entries.prefix(Int(last.rawValue - base.rawValue))
-        var bytes = 0
-        var count = 0
-        for entry in kept.reversed() {
-            bytes +=
-                entry.payload.count
-                * (entry.payload.count > DriverLimits.largeEntryBytes ? largeWeight : 1)
-            guard bytes <= bytesMax, count < entriesMax else { break }
-            count += 1
-        }
-        return LogIndex(last.rawValue - UInt64(count))
     }
 }

@@ -39,6 +39,7 @@ package struct ReplicaDriver {
     /// target.
     var handOvers: UInt64 = 0
     var copies = SnapshotCopies()
+    var retention = Retention()
     /// Ticks since the driver started.
     var ticks: UInt64 = 0
     /// A received snapshot that the log has not yet confirmed as durable.
@@ -156,6 +157,7 @@ package struct ReplicaDriver {
         ticks += 1
         raft.step(.tick)
         passTickOfCopies()
+        if ticks.isMultiple(of: Retention.updateTicks) { updateNeeded() }
         reportHeld()
         giveBackIfFit()
         guard writesUnderWay > 0 else { return }
@@ -179,6 +181,10 @@ package struct ReplicaDriver {
     package mutating func receive(_ message: Message) -> Refusal? {
         assert(message.kind != .snapshot, "a snapshot comes with its file")
         guard !isStopped, !isBeyond(message) else { return nil }
+        if message.term >= leadership.term {
+            if message.kind == .heartbeat { retention.neededAfter = message.rejectHint }
+            if message.kind == .append { retention.leaderCommit = message.commit }
+        }
         return raft.step(.received(message))
     }
 

@@ -63,6 +63,9 @@ package protocol ReplicaPorts: AnyObject, Sendable {
     /// Sends messages other than snapshots to peers. Messages may be lost, delayed or duplicated.
     func send(_ messages: [Message])
 
+    /// Reads entries from the durable log. Report the result once with `loaded`.
+    func load(_ request: EntryLoad)
+
     /// Creates a snapshot of the store and its membership. The implementation must report the
     /// result once with `snapshotMade`, and keep at most one snapshot per log index. The driver
     /// requests no other snapshot until it has the result.

@@ -52,12 +52,9 @@ package struct LogConfiguration: Hashable, Sendable {
     /// To do so, it copies the records that are still needed to the end of the log. The default is
     /// 3. A lower value would copy records that compaction is about to discard anyway.
     package var moveSegmentsMin = 3
-    /// If the log has more segments than this, including the open one, `compactionWanted` lists the
-    /// groups that still have entries in the oldest segments. The default is 15, or nearly 1 GiB.
-    package var segmentsMax = 15
-    /// The segment limit that applies instead of `segmentsMax` while the log is idle. It can be
-    /// lower, because checkpointing an idle node delays no writes. The default is 4.
-    package var segmentsIdleMax = 4
+    /// The log's budget. `compactionWanted` lists the groups whose first entry lies more than this
+    /// many bytes before the end of the log. The default is 1 GiB.
+    package var retainedBytesMax = 1 << 30
 
     /// Creates a configuration. The defaults suit a server.
     package init(
@@ -119,9 +116,6 @@ package struct LogConfiguration: Hashable, Sendable {
             "moveBytesMax is not in 0...segmentBytes / 2"
         )
         try require(moveSegmentsMin >= 2, "moveSegmentsMin is below 2")
-        try require(
-            (moveSegmentsMin - 1...segmentsMax).contains(segmentsIdleMax),
-            "segmentsIdleMax is not in moveSegmentsMin - 1...segmentsMax"
-        )
+        try require(retainedBytesMax >= 0, "retainedBytesMax is negative")
     }
 }

@@ -11,6 +11,7 @@ package protocol BackupSource: Sendable {
     var leads: Bool { get }
     func read(reply: @escaping @Sendable (ReplicaFailure?) -> Void)
     func inspectLog(_ body: @escaping @Sendable (MemoryLog) -> Void)
+    var log: LogWriter { get }
     func keep(_ unshipped: (after: LogIndex, bytesMax: Int)?)
 }
 
@@ -45,15 +46,17 @@ extension BackupSource {
     func entries(after index: LogIndex, through last: LogIndex) throws -> [LogEntry] {
         let page = Mutex<[LogEntry]?>(nil)
         let done = DispatchSemaphore(value: 0)
-        inspectLog { log in
-            page.withLock {
-                $0 = log.entries(
-                    from: index.next,
-                    through: last,
-                    bytesMax: UInt64(BackupLimits.segmentBytes)
-                )
-            }
+        let reply: @Sendable ([LogEntry]?) -> Void = { entries in
+            page.withLock { $0 = entries }
             done.signal()
+        }
+        inspectLog { [self] memory in
+            let (bytesMax, end) = (BackupLimits.segmentBytes, min(last, memory.memoryBase.index))
+            // A restart leaves the applied entries of a large log on disk.
+            if index >= memory.base.index, index < end {
+                return log.read(group, index.next...end, bytesMax: bytesMax, reply: reply)
+            }
+            reply(memory.entries(from: index.next, through: last, bytesMax: UInt64(bytesMax)))
         }
         guard done.wait(timeout: .now() + BackupLimits.replicaSecondsMax) == .success else {
             throw BackupError("\(group) is too busy to be read")

@@ -13,8 +13,9 @@ package struct Message: Hashable, Sendable {
         ///
         /// `commit` is the commit index, capped at the last entry that the receiver has. `context`
         /// identifies the pending reads for which the leader is confirming its leadership. `index`
-        /// may carry the uncapped commit index, which tells a follower how stale its data is. The
-        /// Raft core ignores `index`.
+        /// may carry the uncapped commit index, which tells a follower how stale its data is.
+        /// `rejectHint` may carry the index after which a member still needs the log. The Raft core
+        /// ignores both.
         case heartbeat = 3
         /// Acknowledges a heartbeat and echoes its `context`.
         case heartbeatResponse = 4

@@ -35,7 +35,7 @@ extension RaftCore {
 
     func hasEffects(_ form: EffectsOrder, mayWrite: Bool) -> Bool {
         if softState != takenSoftState || !messages.isEmpty || !readStates.isEmpty { return true }
-        if wantsSnapshot, form == .product { return true }
+        if wantsSnapshot || !loads.isEmpty, form == .product { return true }
         if log.hasNextCommitted(beyondDurable: form.beyondDurable) { return true }
         guard mayWrite else { return false }
         // Votes and acknowledgements (`messagesAfterWrite`) are sent only after a storage write. In
@@ -54,6 +54,7 @@ extension RaftCore {
         swap(&effects.messages, &messages)
         swap(&effects.readStates, &readStates)
         swap(&effects.wantsSnapshot, &wantsSnapshot)
+        swap(&effects.loads, &loads)
         effects.committed = log.nextCommitted(beyondDurable: form.beyondDurable)
         if mayWrite { takeWrite(into: &effects, form) }
         log.accept(committed: effects.committed, beyondDurable: form.beyondDurable)

@@ -80,10 +80,10 @@ extension RaftCore {
     }
 
     /// Sends the peer its next entries, or a snapshot if they are compacted. With `evenEmpty`,
-    /// sends an append even without entries, to convey the commit index. Returns whether a message
-    /// was sent.
+    /// sends an append even without entries, to convey the commit index. `loaded` holds evicted entries
+    /// that the driver has read. Returns whether a message was sent.
     @discardableResult
-    mutating func sendAppend(to peer: NodeID, evenEmpty: Bool) -> Bool {
+    mutating func sendAppend(to peer: NodeID, evenEmpty: Bool, loaded: [LogEntry] = []) -> Bool {
         guard let member = progress[peer], !member.isPaused else { return false }
         guard let previousTerm = log.term(at: member.next.previous) else {
             return sendSnapshot(to: peer)
@@ -91,7 +91,22 @@ extension RaftCore {
         // When the in-flight window is full, send an append without entries. The follower's
         // response shows whether the in-flight messages were lost.
         var entries: [LogEntry] = []
-        if member.state != .replicate || !member.inflights.isFull, member.next <= log.lastIndex {
+        let evicted = log.storage.memoryBase.index
+        if loaded.first?.index == member.next {
+            entries = loaded
+        } else if member.next <= evicted {
+            // Keep one loaded append in flight. Each takes memory, and a returning node lacks
+            // entries of all groups at once.
+            if member.inflights.count == 0 {
+                let bytesMax = Int(clamping: settings.messageBytesMax)
+                loads.append(
+                    EntryLoad(peer: peer, indexes: member.next...evicted, bytesMax: bytesMax)
+                )
+                return false
+            }
+        } else if member.state != .replicate || !member.inflights.isFull,
+            member.next <= log.lastIndex
+        {
             let next = log.entries(
                 from: member.next,
                 through: log.lastIndex,

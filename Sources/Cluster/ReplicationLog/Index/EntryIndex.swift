@@ -53,6 +53,13 @@ struct EntryIndex {
         return runs[low].term
     }
 
+    /// Returns the last entry of each term among the entries through `last`, oldest first.
+    func termEnds(through last: UInt64) -> [(index: UInt64, term: UInt64)] {
+        guard last >= first else { return [] }
+        let runs = runs.filter { $0.from <= last }
+        return zip(runs.dropFirst().map { $0.from - 1 } + [last], runs).map { ($0, $1.term) }
+    }
+
     mutating func append(term: UInt64, at location: EntryLocation) {
         if runs.last?.term != term { runs.append((from: end, term: term)) }
         locations.append(location)

@@ -57,11 +57,6 @@ final class GroupIndex {
             .compactMap { $0 }.min()
     }
 
-    /// Whether the group has live entries in segment `generation` or earlier.
-    func holdsEntries(through generation: UInt64) -> Bool {
-        entries.firstLocation.map { UInt64($0.generation) <= generation } ?? false
-    }
-
     /// Validates a record against the current state. Returns the reason if it is invalid, otherwise
     /// nil.
     func objection(to record: LogRecord) -> String? {

@@ -17,7 +17,8 @@ extension ReplicationLog {
     /// Performs the next step of the purge started by `beginOverwriting`. Call it until
     /// `isBeingOverwritten` is false, and compact the groups that `compactionWanted` returns.
     ///
-    /// Progress is not persisted, so the caller must begin again after a restart.
+    /// Progress is not persisted, so the caller must begin again after a restart, unless
+    /// `wasOverwritten` says that the purge had ended.
     package func overwrite() throws(LogError) {
         try writing { () throws(LogError) in
             guard erasedGeneration != nil else { return }
@@ -41,5 +42,29 @@ extension ReplicationLog {
             }
             if segments[0].generation > last { erasedGeneration = nil }
         }
+    }
+
+    /// Records that a completed purge covers the group's entries through `index`. The record is the
+    /// name of an empty file. It needs no sync, because its loss only repeats the purge.
+    package func noteOverwritten(_ group: GroupID, through index: LogIndex) throws(LogError) {
+        try writing { () throws(LogError) in
+            let prefix = Self.overwrittenPrefix(group)
+            for name in try fileSystem.list(directory) where name.hasPrefix(prefix) {
+                try fileSystem.remove("\(directory)/\(name)")
+            }
+            // The purged files must be gone for good first.
+            try fileSystem.synchronizeDirectory(directory)
+            try fileSystem.create("\(directory)/\(prefix)\(index.rawValue)").close()
+        }
+    }
+
+    /// Whether `noteOverwritten` was last called with these values, in this or an earlier run.
+    package func wasOverwritten(_ group: GroupID, through index: LogIndex) throws(LogError) -> Bool
+    {
+        try fileSystem.list(directory).contains("\(Self.overwrittenPrefix(group))\(index.rawValue)")
+    }
+
+    private static func overwrittenPrefix(_ group: GroupID) -> String {
+        "purged-\(group.rawValue)-"
     }
 }

@@ -23,6 +23,15 @@ extension ReplicationLog {
         return held.term(at: index.rawValue)
     }
 
+    /// Returns the last entry of each term among the group's entries through `last`, oldest first.
+    package func termEnds(_ group: GroupID, through last: LogIndex) -> [SnapshotID] {
+        (groups[group]?.entries.termEnds(through: last.rawValue) ?? [])
+            .map { SnapshotID(index: LogIndex($0.index), term: Term($0.term)) }
+    }
+
+    /// The size of the group's entries on disk.
+    package func entryBytes(_ group: GroupID) -> UInt64 { groups[group]?.entries.bytes ?? 0 }
+
     /// Reads entries, including those that are not durable yet.
     ///
     /// - Parameters:

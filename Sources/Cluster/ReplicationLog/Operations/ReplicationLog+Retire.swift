@@ -2,22 +2,30 @@ import Primitives
 import RaftCore
 
 extension ReplicationLog {
-    /// Returns the groups that the caller should checkpoint and compact so that the oldest segment
-    /// can be freed, with the size of each group's entries. The result is empty unless the log has
-    /// more than `segmentsMax` segments (`segmentsIdleMax` when idle).
+    /// Returns the groups that the caller should checkpoint and compact so that old segments can be
+    /// freed, with the size of each group's entries. These groups have entries beyond the budget, in a
+    /// segment with erased data, or, if the disk is short of space, in any closed segment.
     package func compactionWanted(
-        isIdle: Bool = false
+        isShortOfSpace: Bool = false
     ) -> [(group: GroupID, entryBytes: UInt64)] {
-        let most = isIdle ? configuration.segmentsIdleMax : configuration.segmentsMax
-        guard let oldest = segments.first?.generation,
-            segments.count > most || isBeingOverwritten
-        else { return [] }
-        let last = max(oldest, erasedGeneration ?? 0)
+        let last = max(erasedGeneration ?? 0, isShortOfSpace ? current.generation - 1 : 0)
+        func isUnwanted(_ position: LogPosition) -> Bool {
+            let end =
+                (current.generation - position.generation) * UInt64(configuration.segmentBytes)
+                + current.end
+            return position.generation <= last
+                || end > position.offset + UInt64(configuration.retainedBytesMax)
+        }
+        guard isUnwanted(LogPosition(generation: segments[0].generation, offset: 0)) else {
+            return []
+        }
         // Only groups with entries in the old segments need to compact. Other records in those
         // segments, such as votes, are later copied to the end of the log.
-        return groups.values.filter { $0.holdsEntries(through: last) }
-            .sorted { $0.group < $1.group }
-            .map { (group: $0.group, entryBytes: $0.entries.bytes) }
+        return groups.values.filter {
+            $0.entries.firstLocation.map { isUnwanted($0.position) } == true
+        }
+        .sorted { $0.group < $1.group }
+        .map { (group: $0.group, entryBytes: $0.entries.bytes) }
     }
 
     /// Frees as many old segments as possible. Call it when no writes are waiting. In contrast,

@@ -4,11 +4,9 @@ import ReplicationLog
 /// Determines how much of the replication log a node keeps. The limits depend on each other, so
 /// they are all derived here.
 ///
-/// The log must keep all entries that are not yet durable in a store. It also keeps extra entries
-/// for lagging followers. These are kept in memory, and on disk to survive a restart.
-///
-/// If a group's old entries keep more than `segmentsMax` segments in use, its on-disk log is
-/// compacted up to its checkpoint (`ReplicaHost.releaseLog`).
+/// The log must keep all entries that are not yet durable in a store. Beyond those, it keeps the
+/// entries that a lagging follower needs, within one budget for all groups. A group whose entries
+/// exceed the budget compacts its on-disk log up to its checkpoint (`ReplicaHost.releaseLog`).
 package struct LogRetention: Sendable {
     /// A group starts a checkpoint after applying this many payload bytes, which bounds its
     /// in-memory log. An entry count alone would not, because one entry can hold megabytes.
@@ -25,22 +23,16 @@ package struct LogRetention: Sendable {
         bytes >= max(2 << 20, entries * (16 << 10))
     }
 
-    /// The log has room for this many Raft groups to each accumulate `checkpointBytes` of entries
-    /// between checkpoints. The same room also serves more groups with less data each, which is the
-    /// usual case.
-    static let groupsBehindMax = 8
     /// The minimum segment size at which the log can store the largest allowed mail, chat or call.
     private static let largeSegmentBytes = 32 << 20
 
     /// The configuration for `ReplicationLog`.
     package let log: LogConfiguration
-    private let retainedBytes: Int
 
     /// - Parameters:
     ///   - segmentBytes: The size of one segment.
-    ///   - retainedBytes: The total bytes that all groups keep for lagging followers.
+    ///   - retainedBytes: The budget for the log on disk, for all groups together.
     package init(segmentBytes: Int, retainedBytes: Int) {
-        self.retainedBytes = retainedBytes
         // A record must fit the largest command: a 4 MiB raw message plus its text. The small
         // segments used in tests have a lower limit and refuse larger commands.
         var log =
@@ -51,33 +43,24 @@ package struct LogRetention: Sendable {
                 recordBytesMax: 6 << 20
             )
             : .small(segmentBytes: segmentBytes)
-        func segments(_ bytes: Int) -> Int { (bytes + segmentBytes - 1) / segmentBytes }
-        // An idle log needs space for the segment being written and for the entries kept for
-        // lagging followers. A busy log also needs the previous segment and the entries that no
-        // checkpoint covers yet.
-        log.segmentsIdleMax = min(max(2, 1 + segments(retainedBytes)), Self.segmentsLimit)
-        log.segmentsMax = min(
-            1 + log.segmentsIdleMax + segments(Self.groupsBehindMax * Self.checkpointBytes),
-            Self.segmentsLimit
-        )
+        log.retainedBytesMax = min(retainedBytes, Self.segmentsLimit * segmentBytes)
         self.log = log
     }
 
     /// The cap on the number of segments, regardless of their size, because each uses a file
     /// descriptor.
     private static let segmentsLimit = 256
+    /// The memory in which all groups together cache entries for lagging followers.
+    private static let cachedBytesMax = 128 << 20
 
     /// Returns the driver limits for one replica on a node with `groups` groups.
     package func limits(groups: Int, inFlightMax: Int) -> DriverLimits {
         var limits = DriverLimits()
         limits.proposalsMax = inFlightMax
         limits.payloadBytesMax = log.recordBytesMax
-        limits.retainedBytes = min(limits.retainedBytes, retainedBytes / groups)
-        // While a follower is responding but far behind, a group may keep four times its normal
-        // amount of log. If all groups do so, the node keeps four times `retainedBytes`.
-        limits.heldBytesMax = 4 * limits.retainedBytes
-        limits.heldForSnapshotBytesMax = max(4 * retainedBytes, limits.heldBytesMax)
-        precondition(limits.retainedBytes <= limits.heldBytesMax)
+        let cached = min(Self.cachedBytesMax, log.retainedBytesMax)
+        limits.cachedBytesMax = min(limits.cachedBytesMax, cached / groups)
+        limits.cachedForSnapshotBytesMax = min(limits.cachedForSnapshotBytesMax, 4 * cached)
         precondition(limits.payloadBytesMax <= limits.proposalBytesMax)
         return limits
     }

@@ -15,8 +15,8 @@ import Synchronization
 /// A full disk is not fatal. Refused writes stay queued in order and are retried on each tick.
 /// Meanwhile `isFull` stops new proposals.
 ///
-/// `@unchecked Sendable`: `log`, `stalled`, `unsynced`, `pollsQuiet` and `overwriting` are accessed
-/// only on `lane`. A mutex protects the other state.
+/// `@unchecked Sendable`: `log`, `stalled`, `unsynced`, `pollsQuiet`, `space` and `overwriting` are
+/// accessed only on `lane`. A mutex protects the other state.
 package final class LogWriter: @unchecked Sendable {
     /// How long the log must be idle before it saves its last synced position in the metadata file.
     package static let idleMarkMilliseconds: Int64 = 200
@@ -81,14 +81,22 @@ package final class LogWriter: @unchecked Sendable {
     private var unsynced: [Job] = []
     /// The number of consecutive ticks without writes.
     private var pollsQuiet = 0
-    /// Whether a purge of erased data is pending, and the ticks since the last purge began.
-    private var overwriting = (isWanted: false, polls: LogWriter.overwritingPolls)
+    /// Each group's last erasure that waits for a purge or that the running purge covers, and the
+    /// ticks since the last purge began.
+    private var overwriting = (
+        wanted: [GroupID: LogIndex](), running: [GroupID: LogIndex](),
+        polls: LogWriter.overwritingPolls
+    )
+    private let isDiskLow: @Sendable () -> Bool
+    /// The result of `isDiskLow`, which is asked once for each new segment.
+    private var space = (generation: UInt64(0), isLow: false)
 
     /// - Parameters:
     ///   - log: An open log. The writer takes exclusive ownership of it.
     ///   - lane: The lane on which the log is written.
     ///   - spareLane: The lane that fills spare segments with zeros.
     ///   - observer: Notified of each sync.
+    ///   - isDiskLow: Whether the disk is nearly full. The log then keeps no old segments.
     ///   - onFailure: Called once, on the writer's thread, after a fatal error. Nothing is written
     ///     afterwards.
     ///   - onFull: Called when the disk becomes full, and when it has space again.
@@ -97,6 +105,7 @@ package final class LogWriter: @unchecked Sendable {
         lane: any Lane = SerialThread(name: "log-writer"),
         spareLane: any Lane = SerialThread(name: "log-spare"),
         observer: (any ReplicaObserver)? = nil,
+        isDiskLow: @escaping @Sendable () -> Bool = { false },
         onFailure: @escaping @Sendable (any Error) -> Void,
         onFull: @escaping @Sendable (Bool) -> Void
     ) {
@@ -105,6 +114,7 @@ package final class LogWriter: @unchecked Sendable {
         self.spareLane = spareLane
         log.fillSpareFiles { spareLane.submit($0) }
         self.observer = observer
+        self.isDiskLow = isDiskLow
         segments = Atomic(log.segmentCount)
         position = Atomic(Self.syncedEnd(of: log))
         segmentBytesEach = log.configuration.segmentBytes
@@ -161,7 +171,7 @@ package final class LogWriter: @unchecked Sendable {
                 queue.withLock { $0.isDirty = false }
                 // Record which groups keep old segments in use, even if `retireAll` fails on a full
                 // disk. Those groups must then compact their logs urgently.
-                defer { noteHolders(isIdle: true) }
+                defer { noteHolders() }
                 try log.retireAll()
                 segments.store(log.segmentCount, ordering: .relaxed)
             }
@@ -170,22 +180,56 @@ package final class LogWriter: @unchecked Sendable {
 
     /// Requests that the log's current files be replaced, so that erased data does not remain in
     /// them. Groups are asked to compact their logs, and the records that are still needed are
-    /// copied to new segments. Thread-safe.
-    func overwrite() { lane.submit { [self] in overwriting.isWanted = true } }
+    /// copied to new segments. The request is repeated after each restart, and ignored if a purge
+    /// has covered that erasure. Thread-safe.
+    func overwrite(_ group: GroupID, through erased: LogIndex) {
+        lane.submit { [self] in
+            write {
+                if try !log.wasOverwritten(group, through: erased) {
+                    overwriting.wanted[group] = erased
+                }
+            }
+        }
+    }
 
     private func goOnOverwriting() {
         overwriting.polls += 1
-        if overwriting.isWanted, !log.isBeingOverwritten,
+        if !overwriting.wanted.isEmpty, overwriting.running.isEmpty,
             overwriting.polls >= Self.overwritingPolls
         {
-            overwriting = (false, 0)
+            overwriting = ([:], overwriting.wanted, 0)
             log.beginOverwriting()
         }
-        guard log.isBeingOverwritten else { return }
+        guard !overwriting.running.isEmpty else { return }
         write {
-            defer { noteHolders(isIdle: true) }
+            defer { noteHolders() }
             try log.overwrite()
             segments.store(log.segmentCount, ordering: .relaxed)
+            guard !log.isBeingOverwritten else { return }
+            for (group, erased) in overwriting.running.sorted(by: { $0.key < $1.key }) {
+                try log.noteOverwritten(group, through: erased)
+            }
+            overwriting.running = [:]
+        }
+    }
+
+    /// Reads a group's entries, at least one and up to `bytesMax` bytes of payload. `reply` runs on
+    /// the writer's thread, with no entries if they were compacted. Damage is fatal.
+    package func read(
+        _ group: GroupID,
+        _ indexes: ClosedRange<LogIndex>,
+        bytesMax: Int,
+        reply: @escaping @Sendable ([LogEntry]) -> Void
+    ) {
+        lane.submit { [self] in
+            var entries: [LogEntry] = []
+            let (first, last) = (indexes.lowerBound, indexes.upperBound)
+            if first >= log.firstIndex(group), last <= log.lastIndex(group) {
+                write {
+                    entries = try log.entries(group, from: first, through: last, bytesMax: bytesMax)
+                }
+            }
+            reply(entries)
         }
     }
 
@@ -293,9 +337,7 @@ package final class LogWriter: @unchecked Sendable {
             if !unsynced.contains(where: \.isAwaited) { unsynced = [] }
             setFull(!stalled.isEmpty)
         }
-        // If the disk is full, treat the log as idle. An idle log may keep fewer segments, so more
-        // space is freed.
-        noteHolders(isIdle: isFull)
+        noteHolders()
         segments.store(log.segmentCount, ordering: .relaxed)
     }
 
@@ -342,14 +384,17 @@ package final class LogWriter: @unchecked Sendable {
 
     // MARK: Log retention
 
-    /// Whether the log has too many segments and `group` still needs the oldest one. The group's
+    /// Whether `group` has entries that the log can no longer keep. The group's
     /// replica should then checkpoint its store and compact its log. Thread-safe.
     func isHeld(by group: GroupID) -> Bool {
         isHeldByAny.load(ordering: .relaxed) && holders.withLock { $0.contains(group) }
     }
 
-    private func noteHolders(isIdle: Bool) {
-        let found = Set(log.compactionWanted(isIdle: isIdle).map(\.group))
+    private func noteHolders() {
+        let generation = log.durableEnd.generation
+        if space.generation != generation { space = (generation, isDiskLow()) }
+        let wanted = log.compactionWanted(isShortOfSpace: space.isLow || lacksSpace)
+        let found = Set(wanted.map(\.group))
         holders.withLock { $0 = found }
         isHeldByAny.store(!found.isEmpty, ordering: .relaxed)
     }

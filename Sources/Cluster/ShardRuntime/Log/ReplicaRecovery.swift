@@ -36,12 +36,17 @@ package struct ReplicaRecovery: Sendable {
     package let log: LogWriter
     /// The file system of the stores.
     package let files: any StoreFiles
+    /// A group with a larger log starts with its applied entries evicted, so that a long absence of
+    /// a follower costs no memory.
+    private let loadedBytesMax: UInt64
 
     package init(
         node: NodeID,
         log: LogWriter,
-        files: any StoreFiles = SystemFiles()
+        files: any StoreFiles = SystemFiles(),
+        loadedBytesMax: UInt64 = 4 << 20
     ) {
+        self.loadedBytesMax = loadedBytesMax
         self.node = node
         self.log = log
         self.files = files
@@ -107,7 +112,7 @@ package struct ReplicaRecovery: Sendable {
                 firstIndex: found.base.index.next.rawValue
             )
         }
-        let memory = try tail(found, try configuration(found, membership))
+        let memory = try tail(found, applied: applied.index, try configuration(found, membership))
         let hasChanged = !membership.isEmpty
         return (
             memory.asRecovered(applied: applied.index, hasChanged: hasChanged),
@@ -129,11 +134,15 @@ package struct ReplicaRecovery: Sendable {
 
     private func tail(
         _ found: RecoveredGroup,
+        applied: LogIndex,
         _ configuration: Configuration
     ) throws -> MemoryLog {
         let group = found.group
-        var memory = MemoryLog(base: found.base, configuration: configuration)
-        var next = found.base.index.next
+        let evicted = try log.withLog { [loadedBytesMax] log in
+            log.entryBytes(group) > loadedBytesMax ? log.termEnds(group, through: applied) : []
+        }
+        var memory = MemoryLog(base: found.base, evicted: evicted, configuration: configuration)
+        var next = memory.lastIndex.next
         while next <= found.last.index {
             let from = next
             // Read on the log's thread. The log is not thread-safe, and the replicas of other

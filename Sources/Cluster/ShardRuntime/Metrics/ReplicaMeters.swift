@@ -10,6 +10,10 @@ package final class ReplicaMeters: Sendable {
         "casecluster_leadership_changes_total",
         "How often a group's leader changed, as this node's replicas saw it."
     )
+    package let entriesLoaded = Counter(
+        "casecluster_entries_loaded_total",
+        "Log entries that were read from disk for lagging followers."
+    )
     package let snapshotsInstalled = Counter(
         "casecluster_snapshots_installed_total",
         "Snapshots of leaders that took the place of a store of this node."
@@ -54,7 +58,7 @@ package final class ReplicaMeters: Sendable {
     )
 
     package init(_ metrics: MetricRegistry = MetricRegistry()) {
-        metrics.register(leadershipChanges, snapshotsInstalled, snapshotsSent)
+        metrics.register(leadershipChanges, entriesLoaded, snapshotsInstalled, snapshotsSent)
         metrics.register(
             proposed,
             failed,

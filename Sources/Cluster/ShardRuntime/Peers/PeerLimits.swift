@@ -36,13 +36,14 @@ package enum PeerLimits {
     /// peer is detected within three times this value.
     static let keepaliveSeconds: Int64 = 1
 
-    /// The maximum number of concurrent snapshot transfers per node, in each direction. More
-    /// transfers would only slow each other down.
+    /// The maximum number of concurrent snapshot transfers per node, in each direction, and of
+    /// outgoing snapshot files. More would only slow each other down, and fill the disk.
     static let snapshotsMax = 2
     /// The size of a snapshot chunk in bytes.
     static let chunkBytes = 256 << 10
-    /// The timeout for a whole snapshot transfer. It allows 10 GB at 10 MB/s, with a margin.
-    static let snapshotSeconds: Int64 = 1_800
+    /// A snapshot transfer ends when no chunk has moved for this long. The whole transfer has no
+    /// deadline, because a shard may have any size.
+    static let snapshotStallSeconds: Int64 = 60
 
     /// The limits for connections between nodes.
     package static var http2: HTTP2Limits {

@@ -197,12 +197,11 @@ package final class PeerLinks: PeerTransport {
         _ message: Message,
         group: GroupID,
         path: String,
-        progressed: @escaping @Sendable () -> Void,
         reply: @escaping @Sendable (Bool) -> Void
     ) {
         guard let link = link(message.to), link.isOpen else { return reply(false) }
         let targets = targets(message.to, link.address)
-        snapshots.send(message, group: group, path: path, to: targets, progressed: progressed) {
+        snapshots.send(message, group: group, path: path, to: targets) {
             [logger] failure in
             if let failure {
                 logger.notice(

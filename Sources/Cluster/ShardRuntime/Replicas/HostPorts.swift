@@ -78,6 +78,7 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
         snapshots = SnapshotTraffic(
             file: machine.file,
             lane: environment.snapshotLane,
+            slots: environment.snapshotSlots,
             onFailure: environment.onFailure
         )
     }
@@ -105,6 +106,14 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
             job.reply = { receipt in submit?(.persisted(receipt)) }
         }
         log.submit(job)
+    }
+
+    package func load(_ request: EntryLoad) {
+        let submit = link.submit
+        log.read(group, request.indexes, bytesMax: request.bytesMax) { [meters] entries in
+            meters.entriesLoaded.add(UInt64(entries.count))
+            submit?(.loaded(entries, for: request.peer))
+        }
     }
 
     // MARK: The store
@@ -312,6 +321,7 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
         }
         setFull(false)
         answerUnknown(waiting)
+        snapshots.dropAll()
     }
 
     /// Fails the requests that wait for this batch with `.outcomeUnknown`. The entries were not
@@ -357,9 +367,7 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
             submit?(.snapshotSent(id, node, arrived: false))
             return
         }
-        peers.sendSnapshot(message, group: group, path: path) {
-            submit?(.snapshotProgressed(node))
-        } reply: { arrived in
+        peers.sendSnapshot(message, group: group, path: path) { arrived in
             submit?(.snapshotSent(id, node, arrived: arrived))
         }
     }

@@ -14,13 +14,11 @@ package protocol PeerTransport: Sendable {
     ///   - message: A `snapshot` message, which identifies the receiver and the snapshot.
     ///   - group: The group that the snapshot belongs to.
     ///   - path: A complete, closed file that must not change until `reply` is called.
-    ///   - progressed: Called about once a second while the transfer progresses, on any thread.
     ///   - reply: Called once, on any thread, with true if the receiver accepted the snapshot.
     func sendSnapshot(
         _ message: Message,
         group: GroupID,
         path: String,
-        progressed: @escaping @Sendable () -> Void,
         reply: @escaping @Sendable (Bool) -> Void
     )
 }
@@ -52,7 +50,6 @@ package struct NoPeers: PeerTransport {
         _ message: Message,
         group: GroupID,
         path: String,
-        progressed: @escaping @Sendable () -> Void,
         reply: @escaping @Sendable (Bool) -> Void
     ) {
         reply(false)

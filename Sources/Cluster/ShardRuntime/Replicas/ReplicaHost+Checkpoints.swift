@@ -62,18 +62,24 @@ extension ReplicaHost {
         checkpointIndexCell.withLock { $0 = index }
         let isCovered = index == state.driver.appliedIndex
         uncoveredSince.withLock { $0 = isCovered ? nil : monotonic }
-        let end = state.driver.compact(through: index)
-        if end > .zero { log.submit(LogWriter.Job(compact: (group, end))) }
+        compactLog(&state)
+    }
+
+    /// Compacts the log up to the last checkpoint. See `ReplicaDriver.compact`.
+    func compactLog(_ state: inout ReplicaLoopState, releasing: Bool = false) {
+        let end = state.driver.compact(through: state.lastCheckpointIndex, releasing: releasing)
+        state.neededAfter = state.driver.neededAfter
+        guard end > state.compactedIndex else { return }
+        state.compactedIndex = end
+        log.submit(LogWriter.Job(compact: (group, end)))
     }
 
     /// Compacts the on-disk log up to the last checkpoint. All groups share the log's segments, so
-    /// even an idle group can prevent old segments from being freed. Lagging followers are still
-    /// served from the in-memory log.
+    /// even an idle group can prevent old segments from being freed. A follower that lacks these
+    /// entries needs a snapshot, unless they are all in memory.
     func releaseLog(_ state: inout ReplicaLoopState) {
         hastenCheckpoint(&state)
-        guard state.lastCheckpointIndex > state.releasedIndex else { return }
-        state.releasedIndex = state.lastCheckpointIndex
-        log.submit(LogWriter.Job(compact: (group, state.lastCheckpointIndex)))
+        if state.lastCheckpointIndex > state.compactedIndex { compactLog(&state, releasing: true) }
     }
 
     /// Makes the next checkpoint due now, unless the last one could not finish.
@@ -83,14 +89,14 @@ extension ReplicaHost {
     }
 
     /// Removes erased data from the on-disk log, after a checkpoint has removed it from the store
-    /// and its WAL. The in-memory log is not changed, so lagging followers can still catch up from
-    /// it. They then apply the erase command too.
+    /// and its WAL. The purge makes each group release its log (`LogWriter.isHeld`). This group
+    /// must do so first, or the purge could copy its entries.
     func eraseFromLog(_ outcome: MachineCheckpoint, _ state: inout ReplicaLoopState) {
         let erased = machine.erasedIndex
         guard !outcome.isUnfinished, erased > state.erasedIndex, erased <= state.lastCheckpointIndex
         else { return }
         state.erasedIndex = erased
-        releaseLog(&state)
-        log.overwrite()
+        if erased > state.compactedIndex { releaseLog(&state) }
+        log.overwrite(group, through: erased)
     }
 }

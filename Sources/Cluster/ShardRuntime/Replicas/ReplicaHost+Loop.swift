@@ -53,7 +53,7 @@ extension ReplicaHost {
             receiveSnapshot(message, reply, &state)
         case .installed(let id, let receipt): install(id, receipt, &state)
         case .snapshotMade(let info): take(copy: info, &state)
-        case .snapshotProgressed(let node): state.driver.snapshotProgressed(to: node)
+        case .loaded(let entries, let node): state.driver.loaded(entries, for: node)
         case .snapshotSent(let id, let node, let arrived):
             meters.snapshotsSent.add(arrived ? .arrived : .failed)
             state.driver.snapshotSent(id, to: node, arrived: arrived)
@@ -99,6 +99,12 @@ extension ReplicaHost {
         guard !state.isStopped else { return }
         state.ticksSinceCheckpoint += 1
         if log.isHeld(by: group) { releaseLog(&state) }
+        // Free the entries that a follower has fetched since the last checkpoint.
+        if state.driver.neededAfter != state.neededAfter,
+            state.driver.log.base.index < state.lastCheckpointIndex
+        {
+            compactLog(&state)
+        }
         // If a case was erased, checkpoint now instead of at the regular interval, so that its data
         // leaves the disk soon.
         if machine.erasedIndex > state.erasedIndex { hastenCheckpoint(&state) }

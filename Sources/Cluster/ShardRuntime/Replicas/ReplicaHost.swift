@@ -83,6 +83,8 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
         /// The serial queue that creates outgoing snapshots and verifies incoming ones. It runs one
         /// job at a time for the whole node.
         package var snapshotLane: any Lane
+        /// Limits the outgoing snapshot files of the whole node.
+        package var snapshotSlots: SnapshotSlots
         package var peers: any PeerTransport
         package var checkpointEntries: Int
         /// The maximum time between checkpoints while there are newly applied entries.
@@ -101,6 +103,7 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
             storeLane: any Lane,
             checkpointLane: any Lane,
             snapshotLane: any Lane,
+            snapshotSlots: SnapshotSlots = SnapshotSlots(),
             peers: any PeerTransport = NoPeers(),
             checkpointEntries: Int,
             checkpointMilliseconds: Int,
@@ -116,6 +119,7 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
             self.storeLane = storeLane
             self.checkpointLane = checkpointLane
             self.snapshotLane = snapshotLane
+            self.snapshotSlots = snapshotSlots
             self.peers = peers
             self.checkpointEntries = checkpointEntries
             self.checkpointMilliseconds = checkpointMilliseconds
@@ -186,10 +190,10 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
             // any erased data that is still in SQLite's WAL.
             sinceCheckpoint: max(
                 1,
-                applied.index.rawValue - min(applied.index, recovered.log.base.index).rawValue
+                applied.index.rawValue - min(applied.index, recovered.log.memoryBase.index).rawValue
             ),
             lastCheckpointIndex: recovered.log.base.index,
-            releasedIndex: recovered.log.base.index
+            compactedIndex: recovered.log.base.index
         )
         starting = Mutex(initial)
     }

@@ -48,7 +48,7 @@ package enum ReplicaInput: Sendable {
     case snapshotReceived(Message, @Sendable (Bool) -> Void)
     case installed(SnapshotID, StorageReceipt)
     case snapshotMade(SnapshotInfo?)
-    case snapshotProgressed(NodeID)
+    case loaded([LogEntry], for: NodeID)
     case snapshotSent(SnapshotID, NodeID, arrived: Bool)
     case unreachable(NodeID)
     case transfer(NodeID, ReadReply)

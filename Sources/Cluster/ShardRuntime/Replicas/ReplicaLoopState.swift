@@ -36,9 +36,10 @@ package struct ReplicaLoopState {
     var bytesSinceCheckpoint = 0
     var ticksSinceCheckpoint: Int64 = 0
     var lastCheckpointIndex: LogIndex
-    /// The index up to which `releaseLog` has compacted this group's on-disk log. That frees
-    /// segment files, which all groups share.
-    var releasedIndex: LogIndex
+    /// The index up to which this group's on-disk log is compacted.
+    var compactedIndex: LogIndex
+    /// The driver's `neededAfter` at the last compaction.
+    var neededAfter = LogIndex.zero
     /// The index of the last erase command after which this replica asked for the on-disk log
     /// to be purged. A restart resets it to zero, so a purge that the restart interrupted is
     /// requested again.

@@ -1,4 +1,5 @@
 import BinaryCoding
+import NIOCore
 import NIOPosix
 import Primitives
 import RPC
@@ -31,9 +32,12 @@ package final class SnapshotIntake: Sendable {
         guard hasCapacity else {
             return call.writer.finish(RPCStatus(.resourceExhausted, "others are coming in"))
         }
+        let timeout = TimeAmount.seconds(PeerLimits.snapshotStallSeconds)
+        let stall = StallTimer(on: call.context.eventLoop, timeout: timeout)
         let task = Task { [self] in
+            defer { stall.stop() }
             do {
-                try await receive(call, check)
+                try await receive(call, check, stall)
                 try await call.writer.send(SnapshotReceipt().encodedBytes)
                 call.writer.finish()
             } catch let status as RPCStatus {
@@ -44,9 +48,10 @@ package final class SnapshotIntake: Sendable {
             running.withLock { $0 -= 1 }
         }
         call.context.onCancel { task.cancel() }
+        stall.onStall { task.cancel() }
     }
 
-    private func receive(_ call: StreamCall, _ check: Check) async throws {
+    private func receive(_ call: StreamCall, _ check: Check, _ stall: StallTimer) async throws {
         var frames = call.messages.makeAsyncIterator()
         guard let first = try await frames.next() else {
             throw RPCStatus(.invalidArgument, "head: is missing")
@@ -74,7 +79,7 @@ package final class SnapshotIntake: Sendable {
             throw RPCStatus(.aborted, "a snapshot of this group is coming in already")
         }
         do {
-            try await write(&frames, to: path, size: head.size)
+            try await write(&frames, to: path, size: head.size, stall)
         } catch {
             receiver.abandonSnapshot()
             throw error
@@ -96,7 +101,8 @@ package final class SnapshotIntake: Sendable {
     private func write(
         _ frames: inout RPCMessages.AsyncIterator,
         to path: String,
-        size: UInt64
+        size: UInt64,
+        _ stall: StallTimer
     ) async throws {
         let file = try SnapshotFile(writing: path)
         defer { file.close() }
@@ -114,7 +120,9 @@ package final class SnapshotIntake: Sendable {
                 throw RPCStatus(.invalidArgument, "more than the \(size) bytes announced")
             }
             try await files.runIfActive { try file.write(data) }
+            stall.progressed()
         }
+        stall.stop()
         guard offset == size else {
             throw RPCStatus(.dataLoss, "ended after \(offset) of \(size) bytes")
         }

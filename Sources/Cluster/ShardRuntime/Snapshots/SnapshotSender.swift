@@ -36,16 +36,12 @@ package final class SnapshotSender: Sendable {
         self.files = files
     }
 
-    /// The minimum interval between progress reports during a snapshot transfer.
-    static let progressMilliseconds: Int64 = 1_000
-
     /// Sends a snapshot file. `reply` receives nil on success, or the error.
     package func send(
         _ message: ReplicaMessage,
         group: GroupID,
         path: String,
         to targets: [RPCTarget],
-        progressed: @escaping @Sendable () -> Void,
         reply: @escaping @Sendable (RPCStatus?) -> Void
     ) {
         let hasCapacity = state.withLock { state in
@@ -63,13 +59,7 @@ package final class SnapshotSender: Sendable {
         let task = Task { [self] in
             var failure: RPCStatus?
             do {
-                try await transfer(
-                    message,
-                    group: group,
-                    path: path,
-                    to: targets,
-                    progressed: progressed
-                )
+                try await transfer(message, group: group, path: path, to: targets)
             } catch let status as RPCStatus {
                 failure = status
             } catch {
@@ -103,8 +93,7 @@ package final class SnapshotSender: Sendable {
         _ message: ReplicaMessage,
         group id: GroupID,
         path: String,
-        to targets: [RPCTarget],
-        progressed: @Sendable () -> Void
+        to targets: [RPCTarget]
     ) async throws {
         let file = try SnapshotFile(reading: path)
         defer { file.close() }
@@ -114,7 +103,7 @@ package final class SnapshotSender: Sendable {
         configuration.connectTime = .seconds(PeerLimits.connectSeconds)
         let client = RPCClient(configuration, group: group)
         do {
-            try await stream(file, message, id, client, progressed)
+            try await stream(file, message, id, client)
         } catch {
             await client.shutdown(within: .zero)
             throw error
@@ -126,13 +115,12 @@ package final class SnapshotSender: Sendable {
         _ file: SnapshotFile,
         _ message: ReplicaMessage,
         _ id: GroupID,
-        _ client: RPCClient,
-        _ progressed: @Sendable () -> Void
+        _ client: RPCClient
     ) async throws {
-        let call = client.stream(
-            PeerMethods.snapshot.path,
-            deadline: .now() + .seconds(PeerLimits.snapshotSeconds)
-        )
+        let call = client.stream(PeerMethods.snapshot.path)
+        let stall = StallTimer(on: group.any(), timeout: .seconds(PeerLimits.snapshotStallSeconds))
+        stall.onStall { call.cancel() }
+        defer { stall.stop() }
         let head = SnapshotFrame.with {
             $0.head.hello = handshake.hello(to: message.to)
             $0.head.group = id.rawValue
@@ -143,7 +131,6 @@ package final class SnapshotSender: Sendable {
             try await call.writer.send(head.encodedBytes)
             var offset: UInt64 = 0
             var checksum: UInt32 = 0
-            var saidAt = SystemClock.monotonicMilliseconds() - Self.progressMilliseconds
             while offset < file.size {
                 let bytes = try await files.runIfActive {
                     try file.read(PeerLimits.chunkBytes)
@@ -161,11 +148,7 @@ package final class SnapshotSender: Sendable {
                 // `send` waits while the receiver is not reading, so each iteration implies real
                 // progress.
                 try await call.writer.send(chunk.encodedBytes)
-                let now = SystemClock.monotonicMilliseconds()
-                let isLast = offset == file.size
-                guard isLast || now - saidAt >= Self.progressMilliseconds else { continue }
-                saidAt = now
-                progressed()
+                stall.progressed()
             }
             call.writer.finish()
         } catch {
@@ -174,6 +157,9 @@ package final class SnapshotSender: Sendable {
             call.cancel()
             throw error
         }
+        // The receiver now checks the file, which takes as long as the shard is large. Keepalive
+        // pings end the call if the receiver dies.
+        stall.stop()
         for try await _ in call.messages { return }
         throw RPCStatus(.internalError, "the receiver did not say whether it took the snapshot")
     }

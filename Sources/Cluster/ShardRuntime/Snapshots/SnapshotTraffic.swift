@@ -4,6 +4,25 @@ import ReplicaDriver
 import ReplicaStore
 import Synchronization
 
+/// Counts a node's outgoing snapshots, from the request until the file is deleted. Each takes as
+/// much disk space as its store. Thread-safe.
+package final class SnapshotSlots: Sendable {
+    private let used = Mutex(0)
+
+    package init() {}
+
+    /// Returns false if all slots are in use.
+    fileprivate func take() -> Bool {
+        used.withLock { used in
+            guard used < PeerLimits.snapshotsMax else { return false }
+            used += 1
+            return true
+        }
+    }
+
+    fileprivate func release() { used.withLock { $0 -= 1 } }
+}
+
 /// Manages one replica's outgoing and incoming snapshot files. Thread-safe.
 ///
 /// Copying and verification run on the node's single snapshot thread, so that at most one long disk
@@ -19,6 +38,7 @@ package final class SnapshotTraffic: Sendable {
 
     private let file: (any MachineFile)?
     package let lane: any Lane
+    private let slots: SnapshotSlots
     private let onFailure: @Sendable (any Error) -> Void
     private let state = Mutex(State())
 
@@ -26,48 +46,55 @@ package final class SnapshotTraffic: Sendable {
     package init(
         file: (any MachineFile)?,
         lane: any Lane,
+        slots: SnapshotSlots,
         onFailure: @escaping @Sendable (any Error) -> Void
     ) {
         self.file = file
         self.lane = lane
+        self.slots = slots
         self.onFailure = onFailure
     }
 
     // MARK: For others
 
-    /// Creates a snapshot by copying the store. Replies with nil if no copy could be made, which by
-    /// itself is not fatal.
+    /// Creates a snapshot by copying the store. Replies with nil if no copy could be made or the node
+    /// has too many, which by itself is not fatal.
     package func make(_ reply: @escaping @Sendable (SnapshotInfo?) -> Void) {
-        guard let file else { return reply(nil) }
+        guard let file, slots.take() else { return reply(nil) }
         let isTaken = lane.submit { [self] in
             let number = state.withLock { state in
                 state.copies += 1
                 return state.copies
             }
+            var isKept = false
+            defer { if !isKept { slots.release() } }
             do {
                 let destination = try file.installer.outgoing(number)
-                reply(try copy(file, to: destination))
+                reply(try copy(file, to: destination, isKept: &isKept))
             } catch {
                 onFailure(error)
                 reply(nil)
             }
         }
-        if !isTaken { reply(nil) }
+        guard !isTaken else { return }
+        slots.release()
+        reply(nil)
     }
 
     private func copy(
         _ file: any MachineFile,
-        to destination: StoreLocation
+        to destination: StoreLocation,
+        isKept: inout Bool
     ) throws -> SnapshotInfo? {
         do {
             let info = try file.copy(to: destination)
             let id = SnapshotID(index: info.index, term: info.term)
-            let isFirst = state.withLock { state in
+            isKept = state.withLock { state in
                 guard state.outgoing[id] == nil else { return false }
                 state.outgoing[id] = destination
                 return true
             }
-            if !isFirst { try file.installer.removeOutgoing(destination) }
+            if !isKept { try file.installer.removeOutgoing(destination) }
             return info
         } catch StoreError.diskFull, StoreError.busy, StoreError.readerTooOld {
             try file.installer.removeOutgoing(destination)
@@ -84,7 +111,19 @@ package final class SnapshotTraffic: Sendable {
         else {
             return
         }
-        perform { try file.installer.removeOutgoing(destination) }
+        perform { [slots] in
+            defer { slots.release() }
+            try file.installer.removeOutgoing(destination)
+        }
+    }
+
+    /// Deletes all outgoing snapshots, including one that is being created.
+    func dropAll() {
+        perform { [self] in
+            for id in state.withLock({ $0.outgoing.keys.sorted { $0.index < $1.index } }) {
+                drop(id)
+            }
+        }
     }
 
     // MARK: From others

@@ -61,10 +61,9 @@ package struct NodeConfiguration: Equatable, Sendable {
     package var checkpointEntries = 20_000
     /// The maximum time before applied entries are checkpointed. It bounds the replay at start-up.
     package var checkpointMilliseconds = 30_000
-    /// How many bytes of log entries the replicas keep in memory, in total, after checkpointing
-    /// them. Lagging followers catch up from these entries. A follower that is further behind gets
-    /// a snapshot.
-    package var retainedLogBytes = 128 << 20
+    /// The budget for the node's log on disk. Checkpointed entries are kept within it while a
+    /// follower needs them. A follower that is further behind gets a snapshot.
+    package var retainedLogBytes = 1 << 30
     /// The maximum number of commands in flight per shard. Further commands fail with
     /// RESOURCE_EXHAUSTED.
     package var inFlightPerShardMax = 4_096
@@ -258,10 +257,7 @@ extension NodeOption {
                 "bytes",
                 \.retainedLogBytes,
                 64 << 10...16 << 30,
-                """
-                log kept in memory for lagging followers, across all shards; up to four times as \
-                much for followers that are reachable
-                """
+                "most log kept on disk for a node that is away or behind, across all shards"
             ),
             number(
                 "in-flight-per-shard",

@@ -14,8 +14,13 @@ extension NodeAssembly {
 
     private var diskProblem: String? {
         if log.lacksSpace { return "it is full or hangs, so this node saves nothing" }
+        return Self.spaceProblem(at: directory.path)
+    }
+
+    /// Returns nil unless the disk that holds `path` is nearly full or can't be measured.
+    static func spaceProblem(at path: String) -> String? {
         var disk = statvfs()
-        guard statvfs(directory.path, &disk) == 0 else {
+        guard statvfs(path, &disk) == 0 else {
             return "its free space can't be read: \(String(cString: strerror(errno)))"
         }
         let block = UInt64(disk.f_frsize)

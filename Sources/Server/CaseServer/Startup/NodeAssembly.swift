@@ -96,7 +96,11 @@ final class NodeAssembly: Sendable {
             _exit(NodeExit.storage)
         }
         self.onFailure = onFailure
-        self.log = LogWriter(log: log, onFailure: onFailure) { isFull in
+        self.log = LogWriter(
+            log: log,
+            isDiskLow: { [path = directory.path] in NodeAssembly.spaceProblem(at: path) != nil },
+            onFailure: onFailure
+        ) { isFull in
             if isFull {
                 logger.error(
                     "disk full or stalled: rejecting writes until it recovers; reads continue"

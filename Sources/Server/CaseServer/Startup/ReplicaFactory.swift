@@ -14,6 +14,7 @@ final class ReplicaFactory: ShardFactory {
     let parts: NodeAssembly
     /// The transport to the replicas on other nodes.
     private let peers: any PeerTransport
+    private let snapshotSlots = SnapshotSlots()
     private let listeners = Mutex<[any ShardListener]>([])
 
     init(_ parts: NodeAssembly, peers: any PeerTransport) {
@@ -133,6 +134,7 @@ final class ReplicaFactory: ShardFactory {
                 storeLane: lane,
                 checkpointLane: parts.checkpointLane,
                 snapshotLane: parts.snapshotLane,
+                snapshotSlots: snapshotSlots,
                 peers: peers,
                 checkpointEntries: parts.configuration.checkpointEntries,
                 checkpointMilliseconds: parts.configuration.checkpointMilliseconds,

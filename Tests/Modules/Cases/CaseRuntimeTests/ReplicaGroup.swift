@@ -59,7 +59,6 @@ final class DirectTransport: PeerTransport {
         _ message: Message,
         group: GroupID,
         path: String,
-        progressed: @escaping @Sendable () -> Void,
         reply: @escaping @Sendable (Bool) -> Void
     ) {
         lane.submit { [self] in
@@ -127,11 +126,13 @@ final class GroupNode: Sendable {
         _ id: NodeID,
         _ options: Options = Options()
     ) throws -> (log: ReplicationLog, recovered: RecoveredLog) {
-        try ReplicationLog.open(
+        var configuration = LogConfiguration.small(segmentBytes: options.segmentBytes)
+        configuration.retainedBytesMax = options.retainedBytes
+        return try ReplicationLog.open(
             directory: path + "/log",
             fileSystem: options.faults[id].map { FaultyFileSystem($0) as any LogFileSystem }
                 ?? POSIXFileSystem(),
-            configuration: .small(segmentBytes: options.segmentBytes),
+            configuration: configuration,
             identity: LogIdentity(cluster: Array(1...16), node: id)
         )
     }
@@ -169,8 +170,7 @@ final class GroupNode: Sendable {
         settings.electionTicks = ReplicaTicker.electionTicks
         settings.heartbeatTicks = ReplicaTicker.heartbeatTicks
         var limits = DriverLimits()
-        limits.retainedBytes = options.retainedBytes
-        limits.heldBytesMax = 4 * options.retainedBytes
+        limits.cachedBytesMax = options.retainedBytes
         lanes = ["store", "checkpoint", "snapshot"].map { SerialThread(name: $0) }
         host = try ReplicaHost(
             settings: settings,

@@ -80,8 +80,7 @@ import Testing
         _ change: (inout DriverLimits) -> Void = { _ in }
     ) throws -> DrivenDriver {
         var replica = try DrivenDriver(voters: [1, 2, 3]) { limits in
-            limits.retainedBytes = 8
-            limits.heldBytesMax = 8
+            limits.cachedBytesMax = 0
             limits.snapshotUnusedTicks = 5
             limits.snapshotRetryTicks = 2
             change(&limits)
@@ -90,7 +89,7 @@ import Testing
         for ticket in 1...20 { replica.propose(ticket) }
         replica.settle()
         acknowledge(&replica)
-        _ = replica.driver.compact(through: LogIndex(21))
+        _ = replica.driver.compact(through: LogIndex(21), releasing: true)
         replica.receive(.heartbeatResponse, from: 3, term: 1)
         replica.reject(from: 3, term: 1)
         return replica
@@ -145,64 +144,65 @@ import Testing
         #expect(replica.ports.copiesWanted == 2)
     }
 
-    @Test func logIsRetainedForLaggingFollowersWithinLimits() throws {
-        var replica = try DrivenDriver(voters: [1, 2, 3]) { limits in
-            limits.retainedBytes = 16
-            limits.heldBytesMax = 40
-        }
+    @Test func evictedEntriesAreKeptAndLoadedUntilTheFollowerHasThem() throws {
+        var replica = try DrivenDriver(voters: [1, 2, 3]) { $0.cachedBytesMax = 0 }
         replica.leadThree()
-        // Each proposal has four bytes. They get log indexes 2 to 21.
         for ticket in 1...20 { replica.propose(ticket) }
         replica.settle()
         acknowledge(&replica)
-        // Node 3 has never responded, so no extra log is kept for it. Only `retainedBytes` (four
-        // entries) remain.
-        var silent = replica
-        #expect(silent.driver.compact(through: LogIndex(21)) == LogIndex(17))
-        // Node 3 now acknowledges index 14, so the leader keeps the later entries for it.
+        #expect(replica.driver.compact(through: LogIndex(21)) == .zero, "node 3 is silent")
+        #expect(replica.driver.log.entries.isEmpty)
         replica.receive(.appendResponse, from: 3, term: 1, index: 14)
+        replica.receive(.heartbeatResponse, from: 3, term: 1)
+        #expect(replica.ports.loads.map(\.indexes) == [LogIndex(15)...LogIndex(21)])
         #expect(replica.driver.compact(through: LogIndex(21)) == LogIndex(14))
-        for ticket in 21...30 { replica.propose(ticket) }
-        replica.settle()
-        acknowledge(&replica)
-        // The log retained for a follower never exceeds `heldBytesMax`.
-        #expect(replica.driver.compact(through: LogIndex(31)) == LogIndex(21))
-        #expect(replica.driver.compact(through: LogIndex(99)) == LogIndex(21), "applied ends it")
+        let page = Array(replica.ports.store[14..<17])
+        replica.driver.loaded(page, for: NodeID(3))
+        replica.driver.flush()
+        #expect(replica.ports.sent.last?.entries == page && replica.ports.loads.count == 1)
+        replica.receive(.appendResponse, from: 3, term: 1, index: 17)
+        #expect(replica.ports.loads.last?.indexes.lowerBound == LogIndex(18))
+        #expect(replica.ports.copiesWanted == 0)
     }
 
-    /// Goal: while a snapshot transfer makes progress, the leader keeps all log entries after the
-    /// snapshot. Otherwise the follower would immediately need another snapshot.
-    /// Method: let the leader keep ten times as much log for a snapshot's receiver as for an
-    /// ordinary lagging follower.
-    @Test func logIsRetainedWhileASnapshotTransferProgresses() throws {
-        var replica = try leaderWithSomebodyBehind { limits in
-            limits.heldForSnapshotBytesMax = 80
-            limits.progressTicksMax = 10
+    /// A member that the log has passed needs no entries, except those after its snapshot.
+    @Test func logIsKeptForAPassedMemberOnlyAfterItsSnapshot() throws {
+        var replica = try leaderWithSomebodyBehind()
+        func write() -> LogIndex {
+            for ticket in 21...30 { replica.propose(ticket) }
+            replica.settle()
+            acknowledge(&replica)
+            return replica.driver.compact(through: replica.driver.appliedIndex)
         }
         let id = SnapshotID(index: LogIndex(21), term: Term(1))
+        #expect(write() == id.index, "while it is created")
         replica.driver.snapshotMade(id, configuration: replica.driver.status.configuration)
         replica.receive(.heartbeatResponse, from: 3, term: 1)
-        #expect(replica.ports.snapshotsSent.count == 1)
-        for ticket in 21...30 { replica.propose(ticket) }
-        replica.settle()
-        acknowledge(&replica)
-        // While the snapshot transfer makes progress, the leader keeps all log entries after the
-        // snapshot.
-        for _ in 0..<5 {
-            #expect(replica.driver.compact(through: LogIndex(31)) == LogIndex(21))
-            for _ in 0..<8 { replica.driver.tick() }
-            replica.driver.snapshotProgressed(to: NodeID(3))
-            replica.receive(.heartbeatResponse, from: 3, term: 1)
-        }
-        // If the snapshot arrives, the follower gets the remaining entries from the log.
+        #expect(write() == id.index, "while it is sent")
         var arrived = replica
         arrived.driver.snapshotSent(id, to: NodeID(3), arrived: true)
-        arrived.receive(.appendResponse, from: 3, term: 1, index: 21)
-        #expect(arrived.driver.compact(through: LogIndex(31)) == LogIndex(21))
-        // If the snapshot transfer stalls, the leader stops keeping log entries for the follower.
-        for _ in 0..<11 { replica.driver.tick() }
-        replica.receive(.heartbeatResponse, from: 3, term: 1)
-        #expect(replica.driver.compact(through: LogIndex(31)) == LogIndex(29))
+        #expect(arrived.driver.compact(through: LogIndex(41)) == id.index, "while it is installed")
+        replica.driver.snapshotSent(id, to: NodeID(3), arrived: false)
+        for _ in 0..<5 { replica.driver.tick() }
+        #expect(write() == LogIndex(51))
+    }
+
+    @Test func followerFarAheadOfItsStoreStopsAcknowledging() throws {
+        var replica = try DrivenDriver(voters: [1, 2, 3])
+        for index in UInt64(1)...3 {
+            let payload = [UInt8](repeating: 0, count: 3 << 20)
+            var append = Message(.append, from: NodeID(2), to: NodeID(1), term: Term(1))
+            (append.index, append.commit) = (LogIndex(index - 1), LogIndex(9))
+            append.logTerm = Term(min(1, index - 1))
+            append.entries = [LogEntry(term: Term(1), index: LogIndex(index), payload: payload)]
+            replica.driver.receive(append)
+            replica.driver.flush()
+            while replica.persist() {}
+        }
+        #expect(replica.ports.sent.map(\.index) == [LogIndex(1)])
+        replica.settle()
+        replica.receive(.append, from: 2, term: 1)
+        #expect(replica.ports.sent.last?.index == LogIndex(3))
     }
 
     /// Goal: a second attempt to transfer leadership picks a different voter.

@@ -24,6 +24,7 @@ final class ScriptedPorts: ReplicaPorts, @unchecked Sendable {
     private(set) var outcomes: [Int: [Outcome]] = [:]
     /// The configurations saved by the store, keyed by the index of their entry.
     private(set) var configurations: [LogIndex: Configuration] = [:]
+    private(set) var loads: [EntryLoad] = []
     private(set) var copiesWanted = 0
     private(set) var snapshotsSent: [Message] = []
     private(set) var dropped: [SnapshotID] = []
@@ -47,6 +48,8 @@ final class ScriptedPorts: ReplicaPorts, @unchecked Sendable {
     func readIndexKnown(_ tickets: [Ticket], _ index: LogIndex) {
         for ticket in tickets { end(ticket, .index(index)) }
     }
+
+    func load(_ request: EntryLoad) { loads.append(request) }
 
     func makeSnapshot() { copiesWanted += 1 }
 

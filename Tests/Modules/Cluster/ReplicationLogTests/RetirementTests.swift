@@ -91,8 +91,7 @@ import Testing
 
     @Test func groupTooLargeToMoveIsAskedToCompact() throws {
         var limits = LogFixture.configuration
-        limits.segmentsMax = 3
-        limits.segmentsIdleMax = 2
+        limits.retainedBytesMax = 3 * limits.segmentBytes
         let (log, _) = try LogFixture.open(SimulatedDisk(), configuration: limits)
         try log.append([.entries(quiet, (1...10).map { LogFixture.entry($0, bytes: 200) })])
         _ = try log.sync()
@@ -131,7 +130,7 @@ import Testing
         #expect(tidied > 10, "there was something to tidy")
     }
 
-    /// An idle log requests compaction sooner than a busy log, and immediately retires every
+    /// A log on a full disk requests compaction within its budget. An idle log retires every
     /// segment that it no longer needs.
     @Test func anIdleLogBecomesSmall() throws {
         let disk = SimulatedDisk()
@@ -140,14 +139,14 @@ import Testing
         try log.sync()
         try roll(log, times: 6)
         #expect(log.compactionWanted().isEmpty)
-        #expect(log.compactionWanted(isIdle: true).map(\.group) == [quiet])
+        #expect(log.compactionWanted(isShortOfSpace: true).map(\.group) == [quiet])
         try log.append([.compact(quiet, through: LogIndex(10))])
         try log.sync()
         try log.shrink()
         #expect(log.segmentCount == 1)
         let free = disk.paths.filter { $0.hasPrefix("\(LogFixture.directory)/free-") }
         #expect(free.count == LogFixture.configuration.reserveSegments)
-        #expect(log.compactionWanted(isIdle: true).isEmpty)
+        #expect(log.compactionWanted(isShortOfSpace: true).isEmpty)
     }
 
     @Test(arguments: [true, false])

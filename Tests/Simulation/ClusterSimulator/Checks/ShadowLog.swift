@@ -15,7 +15,7 @@ struct ShadowLog {
     init() {}
 
     init(_ log: MemoryLog) {
-        base = log.base
+        base = log.memoryBase
         for entry in log.entries { items.append(Item(entry)) }
     }
 

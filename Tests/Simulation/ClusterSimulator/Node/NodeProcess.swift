@@ -30,6 +30,7 @@ final class NodeProcess: @unchecked Sendable {
     /// The last synced log index of each group.
     private var durable: [GroupID: LogIndex] = [:]
     private let meters = ReplicaMeters()
+    private let snapshotSlots = SnapshotSlots()
     private let transferTargets = TransferTargets()
     private(set) lazy var peers = SimulatedPeers(self)
     private(set) lazy var log = LogWriter(
@@ -61,7 +62,8 @@ final class NodeProcess: @unchecked Sendable {
     private(set) lazy var recovery = ReplicaRecovery(
         node: node.id,
         log: log,
-        files: SimulatedStoreFiles(node.disk)
+        files: SimulatedStoreFiles(node.disk),
+        loadedBytesMax: UInt64(world.options.cachedBytesMax)
     )
     private(set) var coordinator: CoordinatorHost?
     private var clock: SystemClock?
@@ -282,6 +284,7 @@ final class NodeProcess: @unchecked Sendable {
                 storeLane: SimulatedLane(self) { $0.applyTime() },
                 checkpointLane: checkpoints,
                 snapshotLane: copies,
+                snapshotSlots: snapshotSlots,
                 peers: peers,
                 checkpointEntries: Int(options.checkpointEntries),
                 checkpointMilliseconds: Int(options.checkpointTicks * ReplicaTicker.milliseconds),

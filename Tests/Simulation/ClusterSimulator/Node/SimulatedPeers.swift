@@ -39,7 +39,6 @@ final class SimulatedPeers: PeerTransport, PeerClient, @unchecked Sendable {
         _ message: Message,
         group: GroupID,
         path: String,
-        progressed: @escaping @Sendable () -> Void,
         reply: @escaping @Sendable (Bool) -> Void
     ) {
         guard process.isAlive else { return }

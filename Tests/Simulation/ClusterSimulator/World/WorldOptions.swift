@@ -31,10 +31,10 @@ package struct WorldOptions: Sendable {
     var proposalsMax = 4_096
     /// How often the replicas' stores are compared by checksum, in log entries.
     var checksumEntries: UInt64 = 64
-    /// How much of the already checkpointed log is kept for lagging followers, in entries and in
-    /// bytes.
-    var retainedEntries = 1_000
-    var heldBytesMax = 64 << 20
+    /// How much of the already checkpointed log is kept for lagging followers, on a node's disk and
+    /// in a replica's memory.
+    var retainedBytes = 1 << 20
+    var cachedBytesMax = 64 << 20
     var electionTicks = 16
     var heartbeatTicks = 4
 
@@ -149,8 +149,8 @@ package struct WorldOptions: Sendable {
         uncommittedBytesMax = pick([2_000, 64 << 20, 64 << 20])
         proposalsMax = pick([2, 16, 4_096])
         checksumEntries = pick([16, 64])
-        retainedEntries = pick([0, 5, 50, 1_000])
-        heldBytesMax = pick([0, 2_000, 64 << 20])
+        retainedBytes = pick([2_000, 8_000, 32_000, 1 << 20])
+        cachedBytesMax = pick([0, 2_000, retainedBytes / 4])
         (electionTicks, heartbeatTicks) = pick([(16, 4), (16, 4), (10, 1)])
         tick = pick([25_000, 25_000, 60_000])
         thinkTime = pick([5_000, 40_000, 200_000])
@@ -244,7 +244,7 @@ package struct WorldOptions: Sendable {
             // This fault flips a bit in an old log segment, so make the log long enough to have old
             // segments.
             (flipsBit, busyTime) = (true, max(busyTime, 30_000_000))
-            (segmentBytes, retainedEntries, heldBytesMax) = (64 << 10, 1_000, 64 << 20)
+            (segmentBytes, retainedBytes, cachedBytesMax) = (64 << 10, 1 << 20, 64 << 20)
             (clients, thinkTime) = (8, 5_000)
         case 0, 9, 16, 27:
             // Cut the power during log writes, to produce partially written batches.
@@ -292,7 +292,11 @@ package struct WorldOptions: Sendable {
         (clockEvery, driftMax, tickFactors, flipsBit) = (0, 0, [1], false)
     }
 
-    var logConfiguration: LogConfiguration { .small(segmentBytes: segmentBytes) }
+    var logConfiguration: LogConfiguration {
+        var configuration = LogConfiguration.small(segmentBytes: segmentBytes)
+        configuration.retainedBytesMax = retainedBytes
+        return configuration
+    }
 
     func raftConfiguration(_ node: NodeID, _ group: GroupID, seed: UInt64) -> RaftConfiguration {
         var settings = RaftConfiguration(id: node, group: group, seed: seed)
@@ -311,9 +315,7 @@ package struct WorldOptions: Sendable {
         var limits = DriverLimits()
         limits.proposalsMax = proposalsMax
         limits.payloadBytesMax = logConfiguration.recordBytesMax
-        limits.retainedEntries = retainedEntries
-        limits.heldBytesMax = heldBytesMax
-        limits.retainedBytes = min(limits.retainedBytes, heldBytesMax)
+        limits.cachedBytesMax = cachedBytesMax
         return limits
     }
 }

@@ -154,7 +154,7 @@ struct PeerRig: Sendable {
         let snapshot = Snapshot(id: id, configuration: Configuration(voters: [from, to].sorted()))
         let message = Message(.snapshot, from: from, to: to, term: Term(1), snapshot: snapshot)
         let isTaken = await awaitCallback {
-            links.sendSnapshot(message, group: .system, path: path, progressed: {}, reply: $0)
+            links.sendSnapshot(message, group: .system, path: path, reply: $0)
         }
         return isTaken ? message : nil
     }
