@@ -17,6 +17,9 @@ package enum CoordinatorEvent: Sendable {
     case dueAt(ShardID, Timestamp)
     /// Cases in a shard started waiting, changed assignee or stopped being worked on.
     case shardChanged(ShardID)
+    /// The local replica of a shard is up to date, and has applied nothing lately. No announcement
+    /// can have been lost, so the shard need not be polled.
+    case shardIsIdle(ShardID)
     /// A read of a shard's cases finished. The page is nil if the read failed.
     case shardRead(AttemptID, DispatchPage?)
     /// A node reported the activity of its users.
@@ -95,6 +98,9 @@ package struct Coordinator: Sendable {
         case .dueAt(let shard, let time):
             return isOnHold ? [] : sweeps.announced(shard, dueAt: time, &attempts)
         case .shardChanged(let shard): return dispatcher.changed(shard, &attempts)
+        case .shardIsIdle(let shard):
+            dispatcher.shards[Int(shard.rawValue)].idleAtTick = dispatcher.ticks
+            return []
         case .shardRead(let attemptID, let page):
             guard attemptID.epoch == epoch else { return [] }
             if let page, let shard = dispatcher.reads.key(of: attemptID.attempt) {

@@ -64,7 +64,7 @@ package enum PlannerLimits {
     /// Caps the estimate of how far a shard's clock is behind the coordinator's, in milliseconds.
     /// Lags above ten minutes need no handling, because a clock alarm is raised before that.
     package static let lagMillisecondsMax: Int64 = 600_000
-    /// The ticks after a sweep (one minute) before a due time that was only read causes the next.
-    /// A read also shows timers that sweeps skip on purpose, such as those held after a restore.
+    /// The interval in ticks (one minute) for reading an idle shard. A due time from a read causes
+    /// no more than one sweep in that time, because sweeps skip some timers, as after a restore.
     package static let recheckTicks: UInt64 = 600
 }

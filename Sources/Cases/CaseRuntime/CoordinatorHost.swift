@@ -35,6 +35,9 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
         /// The next due time that each shard has reported. It is used only for metrics.
         var due: [ShardID: Timestamp] = [:]
         var viewers = CaseViewers()
+        var ticks: UInt64 = 0
+        /// Each shard's `currentIndex` at the last search for idle shards.
+        var indexes: [LogIndex?] = []
     }
 
     /// Reads one page of a shard's cases. Replies with nil if the page is currently unavailable.
@@ -275,6 +278,16 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
             return
         }
         step(.tick(now: clock.now(), state: known, zone: zone(known.settings.timeZone)))
+        state.value.ticks += 1
+        if state.value.ticks % (PlannerLimits.dispatchRecheckTicks / 2) == 0 { findIdleShards() }
+    }
+
+    private func findIdleShards() {
+        let indexes = shards.map(\.currentIndex)
+        for (shard, before) in exchange(&state.value.indexes, with: indexes).enumerated()
+        where before != nil && before == indexes[shard] {
+            step(.shardIsIdle(ShardID(UInt16(shard))))
+        }
     }
 
     private func beginEpoch(_ epoch: Epoch) {
@@ -407,6 +420,7 @@ package protocol CoordinatedShard: Sendable {
     var group: GroupID { get }
     /// Whether this node leads the shard.
     var isLeader: Bool { get }
+    var currentIndex: LogIndex? { get }
 
     /// Proposes a command to the shard's leader, on any node. The command is not proposed after
     /// `time` has elapsed.
@@ -415,6 +429,18 @@ package protocol CoordinatedShard: Sendable {
         within time: TimeAmount?,
         reply: @escaping @Sendable (Result<ShardResult, ReplicaFailure>) -> Void
     )
+}
+
+extension GroupRoute {
+    private static var currentAgeMillisecondsMax: Int64 { 2_000 }
+
+    /// The local replica's applied index. Nil if there is none, or if it lags, so that its listeners
+    /// may not have heard of a change.
+    package var currentIndex: LogIndex? {
+        guard readsHere, let local, local.ageMilliseconds ?? .max < Self.currentAgeMillisecondsMax
+        else { return nil }
+        return local.machine.applied.index
+    }
 }
 
 extension GroupRoute: CoordinatedShard

@@ -38,6 +38,12 @@ struct Dispatcher: Sendable {
         var reads: UInt64 = 0
         var readThrough: UInt64 = 0
         var readAtTick: UInt64 = 0
+        var idleAtTick: UInt64 = 0
+
+        var recheckAtTick: UInt64 {
+            let soon = max(readAtTick, idleAtTick) + PlannerLimits.dispatchRecheckTicks
+            return min(soon, readAtTick + PlannerLimits.recheckTicks)
+        }
     }
 
     /// A reservation of an agent's capacity for one case.
@@ -128,9 +134,7 @@ struct Dispatcher: Sendable {
         for position in shards.indices {
             let shard = ShardID(UInt16(position))
             if shards[position].ending != nil { endings.want(shard) }
-            if shards[position].readAtTick + PlannerLimits.dispatchRecheckTicks <= ticks {
-                shards[position].needsRead = true
-            }
+            if shards[position].recheckAtTick <= ticks { shards[position].needsRead = true }
         }
         return work(&attempts)
     }

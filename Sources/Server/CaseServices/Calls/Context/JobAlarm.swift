@@ -57,8 +57,3 @@ extension ServiceContext {
         return await rings.next() != nil && !Task.isCancelled
     }
 }
-
-extension GroupRoute {
-    /// Whether the local replica is up to date, so that its listeners hear of every change in time.
-    var reportsChanges: Bool { readsHere && local?.ageMilliseconds ?? .max < 2_000 }
-}

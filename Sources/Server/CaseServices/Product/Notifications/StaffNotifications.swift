@@ -77,9 +77,7 @@ struct StaffNotifications: Sendable {
         let through = now + TimeSpan(milliseconds: -Self.settleTime.milliseconds)
         let inputs = Inputs(
             people: due.map(\.actor),
-            applied: context.shards.map {
-                $0.reportsChanges ? $0.local?.machine.applied.index.rawValue : nil
-            }
+            applied: context.shards.map(\.currentIndex?.rawValue)
         )
         if inputs != rest.inputs || inputs.applied.contains(nil) { rest = (inputs, now, false) }
         guard !rest.isDone else { return }

@@ -112,7 +112,7 @@ actor FeedJob: ShardListener {
         var stale: [Int] = []
         if rereadAt <= .now {
             rereadAt = .now + Self.rereadInterval
-            stale = context.shards.indices.filter { !context.shards[$0].reportsChanges }
+            stale = context.shards.indices.filter { context.shards[$0].currentIndex == nil }
         }
         for follower in runs.values.map(\.follower) + [triggers].compactMap({ $0 }) {
             follower.schedule.changed(changed)
