@@ -118,6 +118,8 @@ def test_an_old_ticket_keeps_its_number_times_and_authors_and_its_customer_reads
     assert [found["id"] for found in listed] == [newer["id"], case["id"]]
     until("search finds it", lambda: desk("sam", "Cases/Search", query="zebra before:2020-01-01")["hits"])
     assert not desk("sam", "Cases/Search", query="zebra after:2020-01-01")["hits"]
+    found = [len(desk("sam", "Cases/Search", query=f"zebra {days}")["hits"]) for days in ("before:7d", "after:7d", "after:65535d")]
+    assert found == [1, 0, 1]
     page = desk.page("sam", "/search?q=%234034")
     assert "Secret one." in page and page.count(f"Imported from {SOURCE} by Sam Holm") == 1
     twin = desk.put(4034, source="other", title="Twin")

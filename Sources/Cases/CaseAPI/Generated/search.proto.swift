@@ -9,8 +9,8 @@ public struct SearchRequest: Hashable, Sendable, CallMessage {
     /// its other English and Swedish forms, and the last word may be the beginning of a word, as may one
     /// that ends in `*`. `-word` leaves out the cases that have the word.
     /// The filters are `from:`, `queue:`, `tag:`, `status:`, `priority:`, `channel:`, `assignee:`,
-    /// `after:`, `before:` and `on:` (the day of creation, as 2026-03-31), and `KEY:` for a custom
-    /// field. A value with spaces needs quotes.
+    /// `after:`, `before:` and `on:` (the day of creation, as 2026-03-31, or 7d for a week ago), and
+    /// `KEY:` for a custom field. A value with spaces needs quotes.
     public var query: String = ""
     /// The page size, from 1 to 100. The default is 20.
     public var pageSize: UInt32 = 0

@@ -1391,8 +1391,8 @@ extension CaseClient {
         ///     its other English and Swedish forms, and the last word may be the beginning of a word, as may one
         ///     that ends in `*`. `-word` leaves out the cases that have the word.
         ///     The filters are `from:`, `queue:`, `tag:`, `status:`, `priority:`, `channel:`, `assignee:`,
-        ///     `after:`, `before:` and `on:` (the day of creation, as 2026-03-31), and `KEY:` for a custom
-        ///     field. A value with spaces needs quotes.
+        ///     `after:`, `before:` and `on:` (the day of creation, as 2026-03-31, or 7d for a week ago), and
+        ///     `KEY:` for a custom field. A value with spaces needs quotes.
         ///   - pageSize: The page size, from 1 to 100. The default is 20.
         ///   - pageToken: The token from the previous page of the same query.
         ///   - options: The deadline and token of this call.

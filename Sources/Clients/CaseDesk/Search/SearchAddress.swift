@@ -42,12 +42,9 @@ struct SearchAddress: Sendable {
 
     /// The query for the cluster. The choices come first, because the typed text may end inside
     /// quotes.
-    func query(now: Date) -> String {
+    var query: String {
         let filters = chosen.map { name, value in
-            guard name == Choice.days.rawValue, let days = Double(value) else {
-                return "\(name):\"\(value)\""
-            }
-            return "after:\((now - days * 86_400).ISO8601Format().prefix(10))"
+            name == Choice.days.rawValue ? "after:\(value)d" : "\(name):\"\(value)\""
         }
         return (filters + [words]).joined(separator: " ")
     }

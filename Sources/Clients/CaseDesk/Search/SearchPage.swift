@@ -55,7 +55,7 @@ struct SearchPage {
 
     private var saving: HTML? {
         guard !address.words.isEmpty || !address.chosen.isEmpty else { return nil }
-        let path = ViewForm.path(saving: address.asSaved(now: session.now))
+        let path = ViewForm.path(saving: address.asSaved)
         return #"<a class="link" href="\#(path)" data-command>\#(t("Save as view"))</a>"#
     }
 

@@ -19,7 +19,7 @@ extension DeskRoutes {
                 return .redirect(to: "\(DeskView.mine.path)/\(id)")
             }
             async let found = client.cases.search(
-                address.query(now: session.now),
+                address.query,
                 pageSize: SearchPage.hitsMax,
                 pageToken: values["from"],
                 options: options

@@ -1,5 +1,4 @@
 import CaseClient
-import Foundation
 import WebPages
 
 /// The links above a list that save it as a view, or edit the view that it shows.
@@ -54,7 +53,7 @@ extension DeskView {
 extension SearchAddress {
     /// The search as a view without a name. The menus become its filters, and the typed text stays
     /// as it is, so the view holds what the search finds.
-    func asSaved(now: Date) -> SavedView {
+    var asSaved: SavedView {
         var rest = self
         for choice in Choice.allCases where choice != .days { rest = rest.choosing(choice, "") }
         let status = choices[.status].flatMap { CaseStatus(label: $0) }
@@ -63,7 +62,7 @@ extension SearchAddress {
             queue: choices[.queue] ?? "",
             assignee: choices[.assignee] ?? "",
             channel: choices[.channel].flatMap { CaseChannel(label: $0) },
-            query: rest.query(now: now),
+            query: rest.query,
             order: .newest
         )
     }

@@ -15,7 +15,7 @@ struct SearchCommand: SessionCommand {
             FILTERS
               from:CUSTOMER  queue:NAME  tag:TAG  status:STATUS  priority:PRIORITY
               channel:CHANNEL  assignee:NAME  after:DAY  before:DAY  on:DAY
-              KEY:VALUE for a custom field
+              KEY:VALUE for a custom field; DAY is 2026-03-31, or 7d for a week ago
 
             EXAMPLES
               casectl search orange lamp

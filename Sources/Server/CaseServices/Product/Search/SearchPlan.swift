@@ -50,9 +50,10 @@ struct SearchPlan {
 
     private let caller: Actor
     private let state: SystemState
+    private let now: Timestamp
 
-    init(_ text: String, for caller: Actor, in state: SystemState) {
-        (self.caller, self.state) = (caller, state)
+    init(_ text: String, for caller: Actor, in state: SystemState, at now: Timestamp) {
+        (self.caller, self.state, self.now) = (caller, state, now)
         query = TextQuery(filter: CaseQuery(scope: caller))
         var loose: [String] = []
         for part in SearchSyntax.parts(of: text) where part != .init(value: "AND") {
@@ -153,7 +154,7 @@ struct SearchPlan {
         case .priority: Priority.allCases.map(\.label)
         case .channel: CaseChannel.allCases.map(\.label)
         case .assignee: ["me", "none", caller.id.rawValue]
-        case .after, .before, .on: ["2026-03-31"]
+        case .after, .before, .on: ["2026-03-31", "7d"]
         }
     }
 
@@ -197,8 +198,14 @@ struct SearchPlan {
             (query.filter.assignee, query.isUnassigned) = (assignee, assignee == nil)
             return true
         case .after, .before, .on:
-            guard let day = CivilDay(value) else { return false }
-            let times = (ZoneFiles.rules(named: state.settings.timeZone) ?? .utc).times(of: day)
+            let zone = ZoneFiles.rules(named: state.settings.timeZone) ?? .utc
+            // `7d` is the day a week ago, so the period of a saved view moves with the date.
+            let daysAgo = value.hasSuffix("d") ? UInt16(value.dropLast()) : nil
+            let past = daysAgo.map {
+                CivilDay(number: max(0, zone.day(at: now).number - Int64($0)))
+            }
+            guard let day = past ?? CivilDay(value) else { return false }
+            let times = zone.times(of: day)
             if filter != .before {
                 let since = filter == .on ? times.lowerBound : times.upperBound
                 query.createdSince = max(query.createdSince ?? since, since)

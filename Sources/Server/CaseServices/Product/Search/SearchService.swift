@@ -43,7 +43,7 @@ struct SearchService: Sendable {
             throw WireError.invalid("page_size", "must be at most \(Self.pageMax)")
         }
         let state = context.system.machine.version.state
-        let plan = SearchPlan(request.query, for: actor, in: state)
+        let plan = SearchPlan(request.query, for: actor, in: state, at: context.clock.now())
         var query = plan.query
         query.limit = request.pageSize == 0 ? Self.pageDefault : Int(request.pageSize)
         query.below = try cursor(request.pageToken)
@@ -202,7 +202,8 @@ extension ServiceContext {
     /// Returns the search in a list's `words`, if it has any.
     func search(of list: ListRequest, for actor: Actor) -> ListSearch? {
         guard !list.query.isEmpty else { return nil }
-        let plan = SearchPlan(list.query, for: actor, in: system.machine.version.state)
+        let state = system.machine.version.state
+        let plan = SearchPlan(list.query, for: actor, in: state, at: clock.now())
         return plan.ofList(shardCount: shards.count)
     }
 
