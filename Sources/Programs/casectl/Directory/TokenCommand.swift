@@ -37,7 +37,7 @@ struct TokenCommand: AsyncParsableCommand {
         @Option(
             help: """
                 How long the token is valid, such as 30d or 12h. Default: forever, or 7d with \
-                --once.
+                --single-use.
                 """
         )
         var lifetime: String?
