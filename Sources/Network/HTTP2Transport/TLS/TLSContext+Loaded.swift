@@ -26,6 +26,7 @@ extension TLSContext {
     /// caches.
     final class Loaded: @unchecked Sendable {
         let material: TLSMaterial
+        let validities: [CertificateValidity]
         let context: OpaquePointer
 
         init(
@@ -33,6 +34,7 @@ extension TLSContext {
             _ material: TLSMaterial
         ) throws(TransportError) {
             self.material = material
+            validities = material.validities(configuration)
             OpenSSLErrors.clear()
             let method =
                 configuration.role == .server ? TLS_server_method() : TLS_client_method()

@@ -36,10 +36,7 @@ package final class TLSContext: Sendable {
 
     /// The validity periods of the certificates in use: this side's certificate and chain, then the
     /// roots.
-    package var validities: [CertificateValidity] {
-        let material = current.withLock { $0.material }
-        return material.validities(configuration)
-    }
+    package var validities: [CertificateValidity] { current.withLock { $0.validities } }
 
     /// Whether the TLS handshake must negotiate HTTP/2 (through ALPN).
     var speaksHTTP2: Bool { configuration.speaksHTTP2 }

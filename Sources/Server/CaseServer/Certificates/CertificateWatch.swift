@@ -29,6 +29,8 @@ final class CertificateWatch: Sendable {
         var contexts: [TLSContext] = []
         var task: RepeatedTask?
         var polls = 0
+        /// The hour since 1970 in which `renewOwn` last ran.
+        var renewalHour: Int64?
         /// The last error logged about certificate files that could not be loaded.
         var complaint = ""
     }
@@ -118,7 +120,10 @@ final class CertificateWatch: Sendable {
 
     private func reload(_ contexts: [TLSContext]) -> Bool {
         var isRenewed = false
-        var complaint = renewOwn()
+        // Renewal parses keys, which is slow, and it begins months before the expiry.
+        let hour = now() / 3_600
+        let isDue = state.withLock { exchange(&$0.renewalHour, with: hour) != hour || !$0.complaint.isEmpty }
+        var complaint = isDue ? renewOwn() : ""
         // Reload servers before clients, and do not let a client load a file that a server failed
         // to load (for example, because the private key is not renewed yet). Otherwise the web UI's
         // RPC client would trust only the node's new certificate, while the server still presents

@@ -94,8 +94,10 @@ final class PeerNetwork: Sendable {
                 // Every member has a replica of the system group.
                 guard let shard = group.shard else { return true }
                 let version = system.version
-                guard let placement = version.state.placement(of: shard) else { return false }
-                return version.state.belongs(node, to: placement)
+                let (map, position) = (version.state.shardMap, Int(shard.rawValue))
+                guard position < map.count else { return false }
+                // Every message is checked, and the whole rule costs a copy of the state.
+                return map[position].voters.contains(node) || version.state.belongs(node, to: map[position])
             }
         )
         self.links = links
