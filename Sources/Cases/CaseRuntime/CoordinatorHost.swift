@@ -29,7 +29,6 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
         var coordinator: Coordinator?
         var term = Term.zero
         var isBeginning = false
-        var isTicking = false
         var isStopped = false
         var zone: (name: String, rules: ZoneRules) = ("", .utc)
         /// The next due time that each shard has reported. It is used only for metrics.
@@ -73,6 +72,7 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
     private let read: Reading
     private let presenceTimes: PresenceTimes
     private let eventLoop: any EventLoop
+    private let timer: AlignedTimer
     private let state: NIOLoopBoundBox<LoopState>
 
     /// The mailboxes that closings and reminders wait for.
@@ -114,32 +114,26 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
         self.read = read
         self.presenceTimes = presenceTimes
         eventLoop = system.replica.eventLoop
+        timer = AlignedTimer(on: eventLoop, node: node)
         state = .makeBoxSendingValue(LoopState(), eventLoop: system.replica.eventLoop)
     }
 
     /// Starts the periodic tick, which runs only while this node leads the system group.
     package func start() {
-        system.whenLeadershipChanges { [weak self] in self?.startTicking() }
-        startTicking()
-    }
-
-    private func startTicking() {
-        let delay = TimeAmount.milliseconds(PlannerLimits.tickMillisecondsMax)
-        eventLoop.execute { [self] in
-            guard system.isLeader, !exchange(&state.value.isTicking, with: true) else { return }
-            _ = eventLoop.scheduleRepeatedTask(initialDelay: .zero, delay: delay) {
-                [weak self] task in
-                guard let self, !self.state.value.isStopped else { return task.cancel() }
-                self.tick()
-                guard !self.system.isLeader else { return }
-                self.state.value.isTicking = false
-                task.cancel()
-            }
+        system.whenLeadershipChanges { [timer] in
+            timer.fire(within: PlannerLimits.tickMillisecondsMax)
+        }
+        timer.start { [weak self] in
+            guard let self else { return nil }
+            tick()
+            return system.replica.leadership.leader == node
+                ? PlannerLimits.tickMillisecondsMax : nil
         }
     }
 
     /// Stops the coordinator. It performs no further effects.
     package func stop() {
+        timer.stop()
         eventLoop.execute { [self] in
             state.value.isStopped = true
             state.value.coordinator = nil

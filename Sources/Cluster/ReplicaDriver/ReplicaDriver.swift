@@ -256,6 +256,13 @@ package struct ReplicaDriver {
     /// Whether delivery of committed entries is paused until the store reports progress.
     package var waitsForStore: Bool { raft.waitsForApply }
 
+    /// Whether every entry is applied, nothing is held back, and the next `ticks` ticks may come
+    /// together. See `RaftCore.isQuiet`.
+    package func isQuiet(for ticks: Int) -> Bool {
+        raft.brief.lastIndex == applied && writesUnderWay == 0 && notices.isEmpty
+            && unwritten == nil && raft.isQuiet(for: ticks)
+    }
+
     /// The last entry that the store has applied.
     package var appliedIndex: LogIndex { applied }
 

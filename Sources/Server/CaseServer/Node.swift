@@ -306,13 +306,11 @@ package final class Node: Service, Sendable {
     package func run() async throws {
         let (log, clock, logger) = (parts.log, context.clock, parts.logger)
         let steps = ClockStepReport(parts)
-        let marking = parts.group.next().scheduleRepeatedTask(
-            initialDelay: .milliseconds(LogWriter.idleMarkMilliseconds),
-            delay: .milliseconds(LogWriter.idleMarkMilliseconds)
-        ) { _ in
+        let marking = AlignedTimer(on: parts.group.next(), node: context.node)
+        marking.start {
             log.tick()
             steps.poll()
-            guard let behind = clock.changedAlarm() else { return }
+            guard let behind = clock.changedAlarm() else { return LogWriter.idleMarkMilliseconds }
             if behind > TimeSpan(milliseconds: 0) {
                 logger.error(
                     "system clock is behind the latest stored timestamp; timestamps will not go backwards",
@@ -321,17 +319,18 @@ package final class Node: Service, Sendable {
             } else {
                 logger.notice("system clock has caught up with the latest stored timestamp")
             }
+            return LogWriter.idleMarkMilliseconds
         }
         do {
             try await removal.orGracefulShutdown()
         } catch {
-            marking.cancel()
+            marking.stop()
             // A removed node leads no group and its peers ignore it, so there is no leadership to
             // transfer.
             await stop(handsOver: false)
             throw error
         }
-        marking.cancel()
+        marking.stop()
         await stop(handsOver: network?.hasCompany == true)
     }
 

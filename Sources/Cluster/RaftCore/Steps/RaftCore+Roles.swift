@@ -6,6 +6,19 @@ extension RaftCore {
         if role == .leader { tickLeader() } else { tickWaiting() }
     }
 
+    /// Whether no heartbeat, election or transfer falls due before the last of the next `ticks`
+    /// ticks. The driver may then pass those ticks together.
+    package func isQuiet(for ticks: Int) -> Bool {
+        guard role == .leader else {
+            return lead != .none && electionElapsed + ticks <= settings.electionTicks
+        }
+        return transferee == .none
+            && ticksSinceBeat % settings.heartbeatTicks + ticks <= settings.heartbeatTicks
+    }
+
+    /// The ticks since some tick in which heartbeats were due.
+    private var ticksSinceBeat: Int { tickNumber > 0 ? tickNumber : heartbeatElapsed }
+
     private mutating func tickWaiting() {
         electionElapsed += 1
         guard isPromotable, electionElapsed >= electionTimeout else { return }
@@ -28,7 +41,9 @@ extension RaftCore {
                 leaveJointIfDue()
             }
         }
-        guard role == .leader, heartbeatElapsed >= settings.heartbeatTicks else { return }
+        guard role == .leader, ticksSinceBeat.isMultiple(of: settings.heartbeatTicks) else {
+            return
+        }
         heartbeatElapsed = 0
         beat()
         // Try again to leave joint consensus on each heartbeat. A leader that is being removed must
@@ -97,7 +112,7 @@ extension RaftCore {
         }
         lead = .none
         electionElapsed = 0
-        heartbeatElapsed = tickNumber % settings.heartbeatTicks
+        heartbeatElapsed = 0
         electionTimeout =
             settings.electionTicks + Int(random.next() % UInt64(settings.electionTicks))
         transferee = .none

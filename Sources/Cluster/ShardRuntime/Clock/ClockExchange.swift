@@ -22,8 +22,7 @@ package final class ClockExchange: Sendable {
     static let firstMilliseconds: Int64 = 100
 
     private struct State {
-        var task: RepeatedTask?
-        var polledAt: Int64?
+        var timer: AlignedTimer?
         /// True once a majority of the clocks has been sampled.
         var hasCompared = false
         var isOff = false
@@ -84,17 +83,17 @@ package final class ClockExchange: Sendable {
     }
 
     package func start(on eventLoop: any EventLoop) {
-        let time = TimeAmount.milliseconds(Self.firstMilliseconds)
-        let task = eventLoop.scheduleRepeatedTask(initialDelay: .zero, delay: time) {
-            [weak self] _ in
-            self?.tick()
+        let timer = AlignedTimer(on: eventLoop, node: node)
+        state.withLock { $0.timer = timer }
+        // A single node must compare clocks as soon as it has a peer.
+        system.listen { [weak self] _ in
+            guard self?.state.withLock({ $0.hasCompared }) == false else { return }
+            timer.fire(within: Self.firstMilliseconds)
         }
-        state.withLock { $0.task = task }
+        timer.start { [weak self] in self?.tick() }
     }
 
-    package func stop() {
-        state.withLock { $0.task.take() }?.cancel()
-    }
+    package func stop() { state.withLock { $0.timer.take() }?.stop() }
 
     /// How far the members' median time was ahead of the local clock at the last poll.
     package var offset: TimeSpan { state.withLock { $0.offset } }
@@ -106,19 +105,20 @@ package final class ClockExchange: Sendable {
         return members.nodesForReplicas.filter { members.hasTakenPart($0) }
     }
 
-    private func tick() {
-        guard voters.count > 1 else { return beAlone() }
-        let now = clock.machine.monotonicMilliseconds()
-        let isDue = state.withLock { state in
-            let pause = state.hasCompared ? Self.milliseconds : Self.firstMilliseconds
-            let isDue = state.polledAt.map { now - $0 >= pause } ?? true
-            if isDue { state.polledAt = now }
+    /// - Returns: The milliseconds between polls from now on.
+    private func tick() -> Int64 {
+        guard voters.count > 1 else {
+            beAlone()
+            return Self.milliseconds
+        }
+        let hasCompared = state.withLock { state in
             // Call `awaitComparison` while holding the lock. Otherwise a clock comparison could
             // succeed just before the call, which would then mark the clock as unchecked again.
             if !state.hasCompared { clock.awaitComparison() }
-            return isDue
+            return state.hasCompared
         }
-        if isDue { poll() }
+        poll()
+        return hasCompared ? Self.milliseconds : Self.firstMilliseconds
     }
 
     /// Switches to the local clock, because a single node has no other clock to compare with.

@@ -59,6 +59,8 @@ package final class LogWriter: @unchecked Sendable {
         /// True if the log was written to since its last synced position was saved in the metadata
         /// file.
         var isDirty = false
+        /// True while ticks have nothing to do, so that they need not wake the thread.
+        var isAsleep = false
 
         var lacksSpace: Bool { isFull || fullStores > 0 }
     }
@@ -152,9 +154,18 @@ package final class LogWriter: @unchecked Sendable {
     /// Saves the log's last synced position if it has changed, and retries writes that failed
     /// because the disk was full. Called by a timer.
     package func tick() {
+        guard queue.withLock({ !$0.isAsleep || $0.isDirty || $0.isScheduled || $0.isFull }) else {
+            return
+        }
         lane.submit { [self] in
             let (isDirty, isBusy, isFull) = queue.withLock {
                 ($0.isDirty, $0.isScheduled, $0.isFull)
+            }
+            defer {
+                let isAsleep =
+                    pollsQuiet >= Self.quietPolls && overwriting.polls >= Self.overwritingPolls
+                    && overwriting.wanted.isEmpty && overwriting.running.isEmpty
+                queue.withLock { $0.isAsleep = isAsleep }
             }
             goOnOverwriting()
             if isFull { return writeBatch() }
@@ -189,6 +200,7 @@ package final class LogWriter: @unchecked Sendable {
                     overwriting.wanted[group] = erased
                 }
             }
+            queue.withLock { $0.isAsleep = false }
         }
     }
 

@@ -14,9 +14,11 @@ import Synchronization
 package final class MembershipReconciler<Machine: RoutedMachine, System: SystemGroupMachine>:
     Sendable
 {
-    /// The interval between reconciliation passes. It is short because every replica move takes
-    /// several passes.
+    /// The interval between reconciliation passes during a move. It is short because every replica
+    /// move takes several passes.
     package static var milliseconds: Int64 { 100 }
+    /// The interval while all groups have their members. A change of the map ends it at once.
+    private static var settledMilliseconds: Int64 { 1_000 }
     /// The maximum number of groups in which this leader brings new members up to date at once. It
     /// equals the limit on snapshot transfers. A transfer above that limit would be refused, and
     /// its retry would wait a second.
@@ -30,6 +32,7 @@ package final class MembershipReconciler<Machine: RoutedMachine, System: SystemG
     private let shards: [GroupRoute<Machine>]
     private let system: GroupRoute<System>
     private let logger: Logger
+    private let timer: AlignedTimer
     private let isReconciling = Atomic(false)
     private let isStopped = Atomic(false)
 
@@ -45,30 +48,30 @@ package final class MembershipReconciler<Machine: RoutedMachine, System: SystemG
         self.shards = shards
         self.system = system
         self.logger = logger
+        timer = AlignedTimer(on: system.replica.eventLoop, node: system.replica.node)
     }
 
     /// Starts periodic reconciliation.
     package func start() {
-        let eventLoop = system.replica.eventLoop
-        eventLoop.execute { [self] in
-            _ = eventLoop.scheduleRepeatedTask(
-                initialDelay: .zero,
-                delay: .milliseconds(Self.milliseconds)
-            ) { [weak self] task in
-                guard let self, !isStopped.load(ordering: .relaxed) else { return task.cancel() }
-                reconcile()
-            }
-        }
+        system.machine.listen { [timer] _ in timer.fire(within: Self.milliseconds) }
+        timer.start { [weak self] in self?.reconcile() }
     }
 
     /// Stops reconciliation. A change that is already in flight may still complete.
-    package func stop() { isStopped.store(true, ordering: .relaxed) }
+    package func stop() {
+        isStopped.store(true, ordering: .relaxed)
+        timer.stop()
+    }
 
-    private func reconcile() {
-        guard !system.machine.state.shardMap.isEmpty,
-            !isReconciling.exchange(true, ordering: .relaxed)
-        else { return }
+    /// - Returns: The milliseconds between passes from now on.
+    private func reconcile() -> Int64 {
+        let state = system.machine.state
+        guard !state.shardMap.isEmpty, !isReconciling.exchange(true, ordering: .relaxed) else {
+            return Self.milliseconds
+        }
         moveSystem { [self] capacity in reconcile(at: 0, capacity) }
+        let isSettled = state.nodesToRemove.isEmpty && state.shardMap.allSatisfy(state.isInPlace)
+        return isSettled ? Self.settledMilliseconds : Self.milliseconds
     }
 
     /// Reconciles the shards one at a time, starting at index `first`.
@@ -98,6 +101,7 @@ package final class MembershipReconciler<Machine: RoutedMachine, System: SystemG
                 let others = state.nodesForReplicas.filter { !voters.contains($0) }
                 return (voters, others + state.nodesLeaving)
             }
+            if !seen.has(wanted(seen)) { timer.fire(within: Self.milliseconds) }
             step(system, seen, Self.catchingUpMax, wanted) { [self] capacity in
                 removeEmptied(seen) { next(capacity) }
             }
@@ -225,6 +229,11 @@ extension RaftStatus {
             progress.contains { $0.id == learner && $0.progress.recentActive }
                 && isCaughtUp(learner) != true
         }
+    }
+
+    fileprivate func has(_ members: (voters: [NodeID], learners: [NodeID])) -> Bool {
+        Set(configuration.voters.voters) == Set(members.voters)
+            && Set(configuration.learners) == Set(members.learners)
     }
 
     fileprivate func move(

@@ -58,6 +58,7 @@ package enum PeerLimits {
         limits.idleTime = nil
         limits.keepaliveInterval = .seconds(keepaliveSeconds)
         limits.keepaliveTimeout = .seconds(2 * keepaliveSeconds)
+        limits.alignsTicks = true
         return limits
     }
 

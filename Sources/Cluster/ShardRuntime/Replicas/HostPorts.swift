@@ -16,6 +16,8 @@ package final class ReplicaLink: Sendable {
     private struct Target {
         var submit: Submit?
         var isCut = false
+        var isResting = false
+        var onWake: (@Sendable () -> Void)?
     }
 
     private let target = Mutex(Target())
@@ -29,6 +31,29 @@ package final class ReplicaLink: Sendable {
     /// Stores a strong reference to the replica. Do not call it before the replica starts: the
     /// reference is cleared on stopping, so a replica that never started would leak.
     func connect(_ submit: @escaping Submit) { target.withLock { $0.submit = submit } }
+
+    /// Whether the replica needs only the ticks in which heartbeats are due.
+    var isResting: Bool { target.withLock { $0.isResting } }
+
+    func setResting(_ isResting: Bool) {
+        let onWake = target.withLock { target in
+            target.isResting = isResting
+            return target.onWake
+        }
+        if !isResting { onWake?() }
+    }
+
+    /// Sets the action for the end of a rest.
+    func whenWoken(_ action: @escaping @Sendable () -> Void) {
+        target.withLock { $0.onWake = action }
+    }
+
+    /// Passes a tick to the replica if it needs it.
+    func tick(_ number: Int) {
+        target.withLock { !$0.isResting || ReplicaTicker.isBeat(number) ? $0.submit : nil }?(
+            .tick(number)
+        )
+    }
 
     package func cut() { target.withLock { $0 = Target(isCut: true) } }
 }

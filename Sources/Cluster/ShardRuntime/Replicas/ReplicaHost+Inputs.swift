@@ -64,7 +64,7 @@ extension ReplicaHost {
 
     /// Delivers the node-wide tick with the given number. A tick lasts
     /// `ReplicaTicker.milliseconds`.
-    package func tick(_ number: Int) { submit(.tick(number)) }
+    package func tick(_ number: Int) { ports.link.tick(number) }
 
     /// Reports that a message to `node` could not be delivered.
     func reportUnreachable(_ node: NodeID) { submit(.unreachable(node)) }
@@ -122,7 +122,7 @@ extension ReplicaHost: ReplicaReceiver {
             inbox.messages += 1
             return true
         }
-        if fits { submit(.message(message)) }
+        if fits, !postpone(message) { submit(.message(message)) }
     }
 
     package func beginSnapshot() -> String? { ports.snapshots.begin() }

@@ -23,6 +23,7 @@ extension ReplicaHost {
     }
 
     private func drain(_ inputs: [ReplicaInput], _ state: inout ReplicaLoopState) {
+        let tick = state.tick
         for input in inputs {
             if state.isRetired { pass(input, state) } else { take(input, &state) }
         }
@@ -32,9 +33,15 @@ extension ReplicaHost {
         updateLeadership(&state)
         if let observer { observer.stepped(state.driver.status) }
         startCheckpointIfDue(&state)
+        updateRest(&state, hasTicked: state.tick != tick)
     }
 
     private func take(_ input: ReplicaInput, _ state: inout ReplicaLoopState) {
+        switch input {
+        case .postponed(_, let time): catchUp(to: time, &state)
+        case .tick: break
+        default: if state.isResting { catchUp(to: monotonic, &state) }
+        }
         switch input {
         case .request(let request): take(request, &state)
         case .whenApplied(let index, let reply):
@@ -48,7 +55,10 @@ extension ReplicaHost {
             noteUncovered()
             state.bytesSinceCheckpoint += bytes
         case .checkpointed(let outcome): finishCheckpoint(outcome, &state)
-        case .message(let message): receive(message, &state)
+        case .message(let message):
+            noteLeaderContact(message, state)
+            receive(message, &state)
+        case .postponed(let message, _): receive(message, &state)
         case .snapshotReceived(let message, let reply):
             receiveSnapshot(message, reply, &state)
         case .installed(let id, let receipt): install(id, receipt, &state)
@@ -96,8 +106,9 @@ extension ReplicaHost {
     }
 
     private func tick(_ number: Int, _ state: inout ReplicaLoopState) {
-        guard !state.isStopped else { return }
-        state.ticksSinceCheckpoint += 1
+        guard !state.isStopped, number > state.tick else { return }
+        // The ticker's count began before this replica did.
+        if state.tick == 0 { state.tick = number - 1 }
         if log.isHeld(by: group) { releaseLog(&state) }
         // Free the entries that a follower has fetched since the last checkpoint.
         if state.driver.neededAfter != state.neededAfter,
@@ -112,7 +123,8 @@ extension ReplicaHost {
         clock.noteApplied(machine.time)
         state.driver.holdBack(!clock.mayLead)
         preferLeader(&state)
-        passTick(number, &state)
+        passTicks(through: number, &state)
+        state.tickedAt = monotonic
         standFirst(&state)
         ports.tick()
         noteTime(state, isTick: true)
@@ -171,13 +183,17 @@ extension ReplicaHost {
         if first == node { state.driver.campaign() }
     }
 
-    /// Advances the Raft driver by one tick. A follower that is shutting down gets no ticks, so it
-    /// never starts an election.
-    private func passTick(_ number: Int, _ state: inout ReplicaLoopState) {
-        guard state.isResigning else { return state.driver.tick(number) }
-        guard state.driver.leads else { return }
-        state.driver.tick(number)
-        state.driver.handOver()
+    /// Advances the Raft driver to the tick `number`. A follower that is shutting down gets no
+    /// ticks, so it never starts an election.
+    func passTicks(through number: Int, _ state: inout ReplicaLoopState) {
+        while state.tick < number, !state.isStopped {
+            state.tick += 1
+            state.tickedAt += ReplicaTicker.milliseconds
+            state.ticksSinceCheckpoint += 1
+            guard !state.isResigning || state.driver.leads else { continue }
+            state.driver.tick(state.tick)
+            if state.isResigning { state.driver.handOver() }
+        }
     }
 
     /// Transfers leadership if the disk stays full. This leader would refuse every write, while
@@ -313,9 +329,6 @@ extension ReplicaHost {
         // A node that is shutting down ignores leadership transfers, because it would have to
         // transfer again immediately.
         if message.kind == .timeoutNow, state.isResigning { return }
-        if message.kind == .append || message.kind == .heartbeat {
-            noteLeaderContact(message, state)
-        }
         guard case .lostEntry(let index)? = state.driver.receive(message) else { return }
         onFailure(
             RollbackError(
@@ -325,14 +338,17 @@ extension ReplicaHost {
     }
 
     private func noteLeaderContact(_ message: Message, _ state: ReplicaLoopState) {
-        let now = monotonic
+        guard message.kind == .append || message.kind == .heartbeat else { return }
+        let isCurrent =
+            message.kind == .heartbeat && message.term >= state.driver.currentLeadership.term
+        noteLeaderContact(at: monotonic, committed: isCurrent ? message.index : .zero)
+    }
+
+    /// `committed` is zero unless it comes from a heartbeat of the current leader, which has
+    /// committed in its term. Thread-safe.
+    func noteLeaderContact(at now: Int64, committed: LogIndex) {
         leaderContactAt.withLock { $0 = now }
-        // Ignore heartbeats from older terms, and from a leader that has not committed in its term
-        // yet (index 0).
-        guard message.kind == .heartbeat, message.index > .zero,
-            message.term >= state.driver.currentLeadership.term
-        else { return }
-        age.withLock { $0.leaderCommitted(message.index, at: now) }
+        if committed > .zero { age.withLock { $0.leaderCommitted(committed, at: now) } }
     }
 
     private func receiveSnapshot(

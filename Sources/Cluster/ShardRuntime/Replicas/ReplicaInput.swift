@@ -45,6 +45,8 @@ package enum ReplicaInput: Sendable {
     case applied(through: LogIndex, tickets: Int, bytes: Int)
     case checkpointed(MachineCheckpoint)
     case message(Message)
+    /// A message that has waited for a resting replica since that monotonic millisecond.
+    case postponed(Message, at: Int64)
     case snapshotReceived(Message, @Sendable (Bool) -> Void)
     case installed(SnapshotID, StorageReceipt)
     case snapshotMade(SnapshotInfo?)
@@ -70,4 +72,6 @@ package struct ReplicaInbox {
     /// The number of peer messages in `inputs`.
     package var messages = 0
     var isScheduled = false
+    /// The replica's term and last index while it rests.
+    var restingAt: SnapshotID?
 }

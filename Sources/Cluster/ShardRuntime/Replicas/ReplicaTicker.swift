@@ -1,9 +1,11 @@
 import NIOCore
+import Primitives
 import Synchronization
 
 /// Ticks all replicas of a node from a single timer.
 ///
-/// The heartbeats of all groups are therefore sent together, in one frame per peer.
+/// The heartbeats of all groups are therefore sent together, in one frame per peer. While all
+/// replicas rest, the timer skips the ticks between two heartbeats.
 package final class ReplicaTicker: Sendable {
     /// The length of a tick.
     ///
@@ -27,26 +29,31 @@ package final class ReplicaTicker: Sendable {
 
     private struct State {
         var replicas: [ReplicaLink] = []
-        var task: RepeatedTask?
         var ticks = 0
+        /// The monotonic time of the last tick, if all replicas were resting then.
+        var asleepSince: Int64?
     }
 
+    private let timer: AlignedTimer
     private let state = Mutex(State())
 
     /// Begins to tick on `eventLoop`.
-    package init(eventLoop: any EventLoop) {
-        let task = eventLoop.scheduleRepeatedTask(
-            initialDelay: .milliseconds(Self.milliseconds),
-            delay: .milliseconds(Self.milliseconds)
-        ) { [weak self] _ in
-            self?.tick()
-        }
-        state.withLock { $0.task = task }
+    package init(eventLoop: any EventLoop, node: NodeID) {
+        timer = AlignedTimer(on: eventLoop, node: node)
+        timer.start { [weak self] in self?.tick() }
     }
+
+    /// Whether leaders send heartbeats in this tick.
+    static func isBeat(_ tick: Int) -> Bool { tick.isMultiple(of: heartbeatTicks) }
+
+    /// The next tick in which leaders send heartbeats.
+    static func beat(after tick: Int) -> Int { (tick / heartbeatTicks + 1) * heartbeatTicks }
 
     /// Starts delivering ticks to a replica.
     package func add<Machine: StateMachine>(_ replica: ReplicaHost<Machine>) {
+        replica.ports.link.whenWoken { [timer] in timer.fire(within: Self.milliseconds) }
         state.withLock { $0.replicas.append(replica.ports.link) }
+        timer.fire(within: Self.milliseconds)
     }
 
     /// Stops ticking and releases the replicas. Used when the node fails to start.
@@ -58,21 +65,27 @@ package final class ReplicaTicker: Sendable {
 
     /// Stops the timer. A tick that is already in progress may still be delivered.
     package func stop() {
-        let task = state.withLock { state in
-            state.replicas = []
-            defer { state.task = nil }
-            return state.task
-        }
-        task?.cancel()
+        timer.stop()
+        state.withLock { $0.replicas = [] }
     }
 
-    private func tick() {
-        let (replicas, number) = state.withLock { state in
-            state.ticks += 1
-            return (state.replicas, state.ticks)
+    /// - Returns: The milliseconds between ticks from now on.
+    private func tick() -> Int64 {
+        let now = SystemClock.monotonicMilliseconds()
+        let (replicas, number, allRest) = state.withLock { state in
+            let allRest = state.replicas.allSatisfy(\.isResting)
+            if !allRest { state.replicas.removeAll(where: \.isCut) }
+            let beat = Self.beat(after: state.ticks)
+            if let since = state.asleepSince {
+                let passed = Int((now - since + Self.milliseconds / 2) / Self.milliseconds)
+                state.ticks = allRest ? beat : min(beat, state.ticks + max(1, passed))
+            } else {
+                state.ticks += 1
+            }
+            state.asleepSince = allRest ? now : nil
+            return (state.replicas, state.ticks, allRest)
         }
-        for replica in replicas { replica.submit?(.tick(number)) }
-        guard replicas.contains(where: \.isCut) else { return }
-        state.withLock { $0.replicas.removeAll(where: \.isCut) }
+        for replica in replicas { replica.tick(number) }
+        return allRest ? Int64(Self.heartbeatTicks) * Self.milliseconds : Self.milliseconds
     }
 }

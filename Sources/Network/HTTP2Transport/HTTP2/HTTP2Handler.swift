@@ -355,7 +355,12 @@ package final class HTTP2Handler: ChannelInboundHandler {
     // MARK: - Time
 
     private func armTick() {
-        tickTimer = eventLoop.assumeIsolated().scheduleTask(in: limits.tickInterval) {
+        var deadline = eventLoop.now + limits.tickInterval
+        if limits.alignsTicks {
+            let interval = UInt64(limits.tickInterval.nanoseconds)
+            deadline = .uptimeNanoseconds(deadline.uptimeNanoseconds / interval * interval)
+        }
+        tickTimer = eventLoop.assumeIsolated().scheduleTask(deadline: deadline) {
             self.tick()
         }
     }

@@ -104,5 +104,9 @@ package struct HTTP2Limits: Sendable {
     /// How often the timeouts above are checked. This determines their precision.
     package var tickInterval: TimeAmount = .milliseconds(250)
 
+    /// Whether connections check at multiples of `tickInterval`, so that one wake-up serves them
+    /// all. Thousands of connections should not, because they would stall their loop together.
+    package var alignsTicks = false
+
     package init() {}
 }

@@ -122,7 +122,9 @@ final class CertificateWatch: Sendable {
         var isRenewed = false
         // Renewal parses keys, which is slow, and it begins months before the expiry.
         let hour = now() / 3_600
-        let isDue = state.withLock { exchange(&$0.renewalHour, with: hour) != hour || !$0.complaint.isEmpty }
+        let isDue = state.withLock {
+            exchange(&$0.renewalHour, with: hour) != hour || !$0.complaint.isEmpty
+        }
         var complaint = isDue ? renewOwn() : ""
         // Reload servers before clients, and do not let a client load a file that a server failed
         // to load (for example, because the private key is not renewed yet). Otherwise the web UI's

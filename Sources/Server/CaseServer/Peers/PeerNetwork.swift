@@ -97,7 +97,8 @@ final class PeerNetwork: Sendable {
                 let (map, position) = (version.state.shardMap, Int(shard.rawValue))
                 guard position < map.count else { return false }
                 // Every message is checked, and the whole rule costs a copy of the state.
-                return map[position].voters.contains(node) || version.state.belongs(node, to: map[position])
+                return map[position].voters.contains(node)
+                    || version.state.belongs(node, to: map[position])
             }
         )
         self.links = links

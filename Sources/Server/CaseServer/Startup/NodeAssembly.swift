@@ -140,7 +140,7 @@ final class NodeAssembly: Sendable {
         lanes = (0..<configuration.storeThreads).map { SerialThread(name: "store-\($0)") }
         indexer = SearchIndexer(logger: logger)
         group = MultiThreadedEventLoopGroup(numberOfThreads: configuration.loopThreads)
-        ticker = ReplicaTicker(eventLoop: group.next())
+        ticker = ReplicaTicker(eventLoop: group.next(), node: directory.nodeID)
         readers = NIOThreadPool(numberOfThreads: max(2, configuration.storeThreads))
         readers.start()
     }

@@ -220,7 +220,7 @@ final class ReplicaGroup {
 
     init(founders: [UInt64], options: GroupNode.Options = GroupNode.Options()) throws {
         temporary = try TemporaryDirectory()
-        ticker = ReplicaTicker(eventLoop: NIOSingletons.posixEventLoopGroup.next())
+        ticker = ReplicaTicker(eventLoop: NIOSingletons.posixEventLoopGroup.next(), node: NodeID(1))
         self.options = options
         self.founders = Configuration(voters: founders.map { NodeID($0) })
         for founder in founders { try start(NodeID(founder)) }

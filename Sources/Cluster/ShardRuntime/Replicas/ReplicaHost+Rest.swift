@@ -1,0 +1,59 @@
+import Primitives
+import RaftCore
+import ReplicaDriver
+import Synchronization
+
+/// A replica with nothing in flight *rests*: it runs once per heartbeat, and not at every tick and
+/// message. Raft still gets every tick and message, in their order, so its timeouts are unchanged.
+extension ReplicaHost {
+    /// Begins or ends the rest. It begins only at a heartbeat's tick, so that a busy replica does
+    /// not stop the ticker between two commands.
+    func updateRest(_ state: inout ReplicaLoopState, hasTicked: Bool) {
+        guard state.isResting || hasTicked && ReplicaTicker.isBeat(state.tick) else { return }
+        let isResting =
+            state.waiting.isEmpty && state.ticksFull == 0 && !state.isResigning && !state.isStopped
+            && state.driver.isQuiet(for: ReplicaTicker.beat(after: state.tick) - state.tick)
+        let position = SnapshotID(
+            index: state.driver.appliedIndex,
+            term: state.driver.currentLeadership.term
+        )
+        inbox.withLock { $0.restingAt = isResting ? position : nil }
+        if state.isResting != isResting { ports.link.setResting(isResting) }
+        state.isResting = isResting
+    }
+
+    /// Passes the ticks that a resting replica has skipped before `time`, in monotonic milliseconds.
+    func catchUp(to time: Int64, _ state: inout ReplicaLoopState) {
+        guard state.isResting else { return }
+        let passed = Int((time - state.tickedAt) / ReplicaTicker.milliseconds)
+        passTicks(
+            through: min(state.tick + passed, ReplicaTicker.beat(after: state.tick) - 1),
+            &state
+        )
+    }
+
+    /// Leaves a message in the inbox until the next tick, if it tells a resting replica nothing
+    /// new. The response to a heartbeat then shares a frame with this node's own heartbeats.
+    /// - Returns: False if the message must be handled now.
+    func postpone(_ message: Message) -> Bool {
+        let isHeartbeat = message.kind == .heartbeat
+        // A context means that reads wait for the response.
+        guard isHeartbeat || message.kind == .heartbeatResponse, message.context.isEmpty else {
+            return false
+        }
+        let now = monotonic
+        let isPostponed = inbox.withLock { inbox in
+            guard let position = inbox.restingAt, message.term == position.term else {
+                return false
+            }
+            // A second heartbeat does not wait, so that late ticks can't cost the leader its quorum.
+            guard !isHeartbeat || message.index == position.index && inbox.inputs.isEmpty else {
+                return false
+            }
+            inbox.inputs.append(.postponed(message, at: now))
+            return true
+        }
+        if isPostponed, isHeartbeat { noteLeaderContact(at: now, committed: message.index) }
+        return isPostponed
+    }
+}
