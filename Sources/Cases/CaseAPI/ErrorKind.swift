@@ -47,6 +47,7 @@ public enum ErrorKind: String, CaseIterable, Sendable {
     case directoryOld = "directory-old"
     case diskFull = "disk-full"
     case attachmentDamaged = "attachment-damaged"
+    case bucketUnavailable = "bucket-unavailable"
     case feedTooOld = "feed-too-old"
     case keyReused = "key-reused"
     case quotaExceeded = "quota-exceeded"

@@ -54,6 +54,9 @@ package final class ShardMachine: StoredMachine {
 
     package var erasedIndex: LogIndex { store.erasedIndex }
 
+    /// A move's small entry rewrites many pages, which would otherwise pile up in SQLite's WAL.
+    package var urgentIndex: LogIndex { store.shrunkIndex }
+
     /// Runs `body` on a consistent view of the store. Retries once if the file was replaced during
     /// the read.
     package func read<Value>(

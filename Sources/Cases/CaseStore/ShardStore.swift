@@ -22,6 +22,9 @@ package final class ShardStore: Sendable {
     private let retention: StoreRetention
     /// True if the open transaction has an email that is due before all others.
     private let hasNewMail = Atomic(false)
+    /// True if the open transaction has moved files to the bucket.
+    private let hasShrunk = Atomic(false)
+    private let shrunk = Mutex(LogIndex.zero)
 
     /// Opens or creates the shard's file.
     /// - Throws: `.foreignFile`, `.wrongShard` or `.otherFormat`, leaving the file unchanged, or an
@@ -107,6 +110,9 @@ package final class ShardStore: Sendable {
     package var shardTime: Timestamp { published.withLock { $0.shardTime } }
     /// See `ShardState.erasedIndex`.
     package var erasedIndex: LogIndex { published.withLock { $0.erasedIndex } }
+    /// The last committed entry that moved files to the bucket. The disk gets their space back at the
+    /// next checkpoint.
+    package var shrunkIndex: LogIndex { shrunk.withLock { $0 } }
     /// The most recently assigned case id.
     package var lastCaseID: CaseID? { published.withLock { $0.lastCaseID } }
 
@@ -140,7 +146,9 @@ package final class ShardStore: Sendable {
                 let before = open.memory.state.nextDeliveryAt
                 defer { noteMail(in: open, before: before) }
                 do throws(StoreError) {
-                    return try open.apply(batch)
+                    let results = try open.apply(batch)
+                    hasShrunk.store(open.memory.shrunkIndex > shrunkIndex, ordering: .relaxed)
+                    return results
                 } catch {
                     // Undo before the lock is released, or `busyCase` could see half an entry.
                     open.undo()
@@ -200,6 +208,7 @@ package final class ShardStore: Sendable {
         } _: { db throws(StoreError) -> ShardWriter.Memory? in
             let changes = try writer.use { open throws(StoreError) in
                 hasNewMail.store(false, ordering: .relaxed)
+                hasShrunk.store(false, ordering: .relaxed)
                 return try open.seal()
             }
             guard let changes else { return nil }
@@ -222,14 +231,18 @@ package final class ShardStore: Sendable {
                 _ = sqlite3_db_release_memory(db.sqliteConnection)
             }
         }
-        if memory.hasErased { file.wantsEmptyLog.withLock { $0 = true } }
+        if memory.hasErased || memory.shrunkIndex > shrunkIndex {
+            file.wantsEmptyLog.withLock { $0 = true }
+        }
+        shrunk.withLock { $0 = memory.shrunkIndex }
         return memory.hasErased
     }
 
     /// True if the caller should commit its open transaction: a checkpoint is waiting for the write
-    /// lock, or the outbox can't see a new email yet.
+    /// lock, the outbox can't see a new email yet, or a move has rewritten many pages.
     package var isCommitWanted: Bool {
         file.wantsTurn.load(ordering: .relaxed) || hasNewMail.load(ordering: .relaxed)
+            || hasShrunk.load(ordering: .relaxed)
     }
 
     /// Runs reads on one snapshot of the file. `body` must not block. An open snapshot prevents
@@ -273,6 +286,9 @@ package final class ShardStore: Sendable {
     ///
     /// The system group may have been restored to an earlier point. A shard with higher numbers
     /// would ignore that group's next archive run and queue changes as outdated.
+    ///
+    /// Also drops the reservations of objects. The former cluster may have moved files into them
+    /// later, so they must never be deleted as unfinished uploads.
     package func close(lastNight: UInt64, directoryVersion: UInt64) throws(StoreError) {
         try file.write { db throws(StoreError) in
             try translating {
@@ -281,6 +297,7 @@ package final class ShardStore: Sendable {
                         "UPDATE meta SET night = min(night, ?); UPDATE service SET version = min(version, ?)",
                     arguments: [lastNight, directoryVersion]
                 )
+                try db.execute(sql: "DELETE FROM garbage WHERE due > 0")
             }
         }
         try close()

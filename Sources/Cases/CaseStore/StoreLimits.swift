@@ -57,6 +57,9 @@ package enum StoreLimits {
     /// How long delivery is retried before a failure is recorded on the case. Mail servers use a
     /// similar period.
     package static let deliveryTimeout = TimeSpan.days(2)
+    /// The time in which an object's upload must be committed. It is longer than all attempts of a
+    /// request to the bucket, so that no upload arrives after the object's deletion.
+    package static let reservationLifetime = TimeSpan.seconds(3_600)
     /// After a case is erased, the database file is vacuumed only if it has at most this many
     /// bytes. At this size, VACUUM blocks the shard for half a second.
     static let rewriteBytesMax: Int64 = 32 * 1_024 * 1_024

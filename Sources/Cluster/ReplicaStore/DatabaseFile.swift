@@ -103,11 +103,19 @@ package final class DatabaseFile: Sendable {
                     PRAGMA trusted_schema = OFF;
                     """
             )
+            if !db.configuration.readonly { try Self.allowShrinking(db) }
             if let pages = configuration.pagesMax, !db.configuration.readonly {
                 try db.execute(sql: "PRAGMA max_page_count = \(pages)")
             }
         }
         return settings
+    }
+
+    /// Lets a new file return free pages to the disk with `PRAGMA incremental_vacuum`. SQLite takes
+    /// this setting only before the first page is written.
+    package static func allowShrinking(_ db: Database) throws {
+        guard try pragma(db, "page_count") == 0 else { return }
+        try db.execute(sql: "PRAGMA auto_vacuum = INCREMENTAL")
     }
 
     /// Throws unless the file is empty or has the given format.

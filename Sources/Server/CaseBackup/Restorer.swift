@@ -271,7 +271,7 @@ package struct Restorer: Sendable {
                 _ = try machine.apply(entries)
                 index = entries.last?.index ?? index
                 bytes += entries.reduce(0) { $0 + $1.payload.count }
-                guard bytes >= BackupLimits.segmentBytes else { continue }
+                guard bytes >= BackupLimits.segmentBytes || machine.isCommitWanted else { continue }
                 bytes = 0
                 try machine.commit()
                 _ = try machine.checkpoint()

@@ -200,6 +200,9 @@ package final class Features: Sendable {
         upgrades.register(in: &router)
         jobs.append { await upgrades.run() }
 
+        let mover = FileMover(accounts: accounts, metrics: metrics, log: log)
+        jobs.append { await mover.run() }
+
         let repairs = FileRepairs(context: context, metrics: metrics, log: log)
         let comparison = ReplicaComparison(files: repairs, log: log)
         comparison.register(in: &router)
@@ -236,7 +239,7 @@ package final class Features: Sendable {
             AttachmentService(cases: cases).upload
         )
 
-        listeners = [watch, mail, assistant, feeds, context.suspectShards]
+        listeners = [watch, mail, assistant, feeds, mover, context.suspectShards]
         self.jobs = jobs
     }
 

@@ -78,7 +78,7 @@ struct NaiveShard {
         switch command {
         case .putChunk, .repairFile, .erasePage, .onProfile, .eraseProfile, .skipNumbers,
             .importCase, .importMessages, .importProfile,
-            .addImage, .keepImages, .releaseImages:
+            .addImage, .keepImages, .releaseImages, .reserveObjects, .moveFiles, .forgetObjects:
             preconditionFailure("neither the random log nor a simulation sends this")
         case .raiseVersion: return swept(0, false)
         case .onCase(let command, let scope): return once(command, scope)

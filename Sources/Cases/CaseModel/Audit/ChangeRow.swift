@@ -70,6 +70,8 @@ struct SortedEvents {
                 let raw = RawMessage(digest: SHA256Digest(hashing: event.raw), bytes: event.raw)
                 raws.append(raw)
                 (whole.event, whole.rawDigest) = (event.withoutRaw, raw.digest)
+            } else if let digest = event.interaction?.movedRaw {
+                (whole.event, whole.rawDigest) = (event.withoutRaw, digest)
             }
             guard let redacted = whole.event.redactedForRequester() else {
                 forStaff.items.append(whole)

@@ -196,6 +196,21 @@ extension ShardRequest<BatchProgress> {
         Self(counting: .releaseImages(files)) { $0 }
     }
 
+    /// Records the names of objects that are about to be uploaded.
+    package static func reserveObjects(_ names: [[UInt8]]) -> Self {
+        Self(counting: .reserveObjects(names)) { $0 }
+    }
+
+    /// Replaces parts of files by their objects. Counts the replaced parts.
+    package static func moveFiles(_ objects: [StoredObject], lost: [[UInt8]]) -> Self {
+        Self(counting: .moveFiles(objects, lost: lost)) { $0 }
+    }
+
+    /// Records that these objects have been deleted, and ends the reservations that have expired.
+    package static func forgetObjects(_ names: [[UInt8]]) -> Self {
+        Self(counting: .forgetObjects(names)) { $0 }
+    }
+
     /// Stores the queues' settings, after moving their cases to new teams in batches.
     package static func setService(version: UInt64, _ queues: QueueServices) -> Self {
         Self(counting: .setService(version: version, queues)) { $0 }

@@ -2791,6 +2791,8 @@ package struct Interaction: Hashable, Sendable, ProtoMessage {
     package var arrivedAt: Timestamp
     /// Set by the shard on an imported message, whose audit entry names the importer.
     package var author: ImportedAuthor?
+    /// Set by the shard in place of `raw` when it splits off a message whose original is in the bucket.
+    package var movedRaw: SHA256Digest?
 
     package init(
         channel: CaseChannel,
@@ -2803,7 +2805,8 @@ package struct Interaction: Hashable, Sendable, ProtoMessage {
         html: String = "",
         fullText: String = "",
         arrivedAt: Timestamp = .zero,
-        author: ImportedAuthor? = nil
+        author: ImportedAuthor? = nil,
+        movedRaw: SHA256Digest? = nil
     ) {
         self.channel = channel
         self.externalKey = externalKey
@@ -2816,9 +2819,11 @@ package struct Interaction: Hashable, Sendable, ProtoMessage {
         self.fullText = fullText
         self.arrivedAt = arrivedAt
         self.author = author
+        self.movedRaw = movedRaw
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(12, self.movedRaw)
         writer.optional(11, self.author)
         writer.plain(10, self.arrivedAt)
         writer.plain(9, self.fullText)
@@ -2844,6 +2849,7 @@ package struct Interaction: Hashable, Sendable, ProtoMessage {
         self.fullText = try reader.plain(9)
         self.arrivedAt = try reader.plain(10)
         self.author = try reader.optional(11)
+        self.movedRaw = try reader.optional(12)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
@@ -2858,6 +2864,7 @@ package struct Interaction: Hashable, Sendable, ProtoMessage {
         guard left.fullText.hasSameBytes(as: right.fullText) else { return false }
         guard left.arrivedAt == right.arrivedAt else { return false }
         guard left.author == right.author else { return false }
+        guard left.movedRaw == right.movedRaw else { return false }
         return true
     }
 }

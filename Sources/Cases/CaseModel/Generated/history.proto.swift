@@ -303,62 +303,15 @@ package struct CustomerNames: Hashable, Sendable, ProtoMessage {
 /// A command's events, as stored for one audience: the public or staff. The copy for staff holds
 /// only the events that are missing or shortened in the public copy.
 package struct ChangeContents: Hashable, Sendable, ProtoMessage {
-    package struct Item: Hashable, Sendable, ProtoMessage, CustomReflectable {
-        struct Fields: Hashable, Sendable {
-            internal var offset: UInt32
-            internal var event: CaseEvent
-            internal var rawDigest: SHA256Digest?
-            internal var isRedacted: Bool
-
-            internal init(
-                offset: UInt32 = 0,
-                event: CaseEvent,
-                rawDigest: SHA256Digest? = nil,
-                isRedacted: Bool = false
-            ) {
-                self.offset = offset
-                self.event = event
-                self.rawDigest = rawDigest
-                self.isRedacted = isRedacted
-            }
-
-            internal func writeFields(to writer: inout ProtoWriter) {
-                writer.plain(145, self.isRedacted)
-                writer.optional(3, self.rawDigest)
-                writer.plain(2, self.event)
-                writer.plain(1, self.offset)
-            }
-
-            internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-                self.offset = try reader.plain(1)
-                self.event = try reader.plain(2)
-                self.rawDigest = try reader.optional(3)
-                self.isRedacted = try reader.plain(145)
-            }
-        }
-
-        var box: Box<Fields>
-
+    package struct Item: Hashable, Sendable, ProtoMessage {
         /// The event's zero-based index among the command's events.
-        package var offset: UInt32 {
-            get { box.value.offset }
-            _modify { Box.makeUnique(&box); yield &box.value.offset }
-        }
+        package var offset: UInt32
         /// The event without its raw message.
-        package var event: CaseEvent {
-            get { box.value.event }
-            _modify { Box.makeUnique(&box); yield &box.value.event }
-        }
+        package var event: CaseEvent
         /// SHA-256 of the raw message, if this audience may read one.
-        package var rawDigest: SHA256Digest? {
-            get { box.value.rawDigest }
-            _modify { Box.makeUnique(&box); yield &box.value.rawDigest }
-        }
+        package var rawDigest: SHA256Digest?
         /// True if a supervisor has removed the event's message.
-        package var isRedacted: Bool {
-            get { box.value.isRedacted }
-            _modify { Box.makeUnique(&box); yield &box.value.isRedacted }
-        }
+        package var isRedacted: Bool
 
         package init(
             offset: UInt32 = 0,
@@ -366,14 +319,25 @@ package struct ChangeContents: Hashable, Sendable, ProtoMessage {
             rawDigest: SHA256Digest? = nil,
             isRedacted: Bool = false
         ) {
-            box = Box(Fields(offset: offset, event: event, rawDigest: rawDigest, isRedacted: isRedacted))
+            self.offset = offset
+            self.event = event
+            self.rawDigest = rawDigest
+            self.isRedacted = isRedacted
         }
 
-        package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
-        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
-        package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
-        package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
-        package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(145, self.isRedacted)
+            writer.optional(3, self.rawDigest)
+            writer.plain(2, self.event)
+            writer.plain(1, self.offset)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.offset = try reader.plain(1)
+            self.event = try reader.plain(2)
+            self.rawDigest = try reader.optional(3)
+            self.isRedacted = try reader.plain(145)
+        }
     }
 
     /// Ascending by offset.

@@ -99,6 +99,42 @@ package enum FilePart: Hashable, Sendable, ProtoMessage {
     }
 }
 
+/// A part of a file that has moved to the bucket.
+package struct StoredObject: Hashable, Sendable, ProtoMessage {
+    package var part: FilePart
+    /// 16 random bytes. No two uploads share a name, so a deletion never hits a later upload.
+    package var name: [UInt8]
+    /// The digest and the size of the part's bytes, before encryption.
+    package var digest: SHA256Digest
+    package var size: UInt64
+
+    package init(
+        part: FilePart,
+        name: [UInt8] = [],
+        digest: SHA256Digest,
+        size: UInt64 = 0
+    ) {
+        self.part = part
+        self.name = name
+        self.digest = digest
+        self.size = size
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.size)
+        writer.plain(3, self.digest)
+        writer.plain(2, self.name)
+        writer.plain(1, self.part)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.part = try reader.plain(1)
+        self.name = try reader.plain(2)
+        self.digest = try reader.plain(3)
+        self.size = try reader.plain(4)
+    }
+}
+
 /// A command of a shard's log.
 package enum ShardCommand: Hashable, Sendable, ProtoMessage {
     /// A command on one case. Its result is stored under its idempotency key.
@@ -171,6 +207,13 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
     /// Writes a good replica's content of a stored file over that of all replicas. Returns 0 if the
     /// file is gone.
     case repairFile(FilePart, content: [UInt8])
+    /// Records the names of objects before their upload, so that none can be left behind.
+    case reserveObjects([[UInt8]])
+    /// Replaces parts of files by objects that have been read back. An object whose part is gone, or
+    /// whose reservation has expired, becomes garbage. Returns the number of replaced parts.
+    case moveFiles([StoredObject], lost: [[UInt8]])
+    /// Records that this garbage has been deleted, and turns expired reservations into garbage.
+    case forgetObjects([[UInt8]])
     /// Erases one batch of the archived cases whose retention period has ended. Sent by the
     /// coordinator.
     case erasePage(epoch: Epoch, closedBefore: Timestamp, limit: UInt32)
@@ -217,6 +260,9 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         case .keepImages: 111
         case .releaseImages: 112
         case .repairFile: 27
+        case .reserveObjects: 28
+        case .moveFiles: 29
+        case .forgetObjects: 30
         case .erasePage: 21
         case .markSeen: 24
         case .onProfile: 130
@@ -356,6 +402,19 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(27, since: end)
+        case .reserveObjects(let value1):
+            let end = writer.count
+            writer.repeated(1, value1)
+            writer.nest(28, since: end)
+        case .moveFiles(let value1, let value2):
+            let end = writer.count
+            writer.repeated(2, value2)
+            writer.repeated(1, value1)
+            writer.nest(29, since: end)
+        case .forgetObjects(let value1):
+            let end = writer.count
+            writer.repeated(1, value1)
+            writer.nest(30, since: end)
         case .erasePage(let value1, let value2, let value3):
             let end = writer.count
             writer.plain(3, value3)
@@ -502,6 +561,21 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             self = .repairFile(try reader.plain(1), content: try reader.plain(2))
             try reader.leave(outer)
             try reader.advance()
+        case 28:
+            let outer = try reader.enter()
+            self = .reserveObjects(try reader.repeated(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 29:
+            let outer = try reader.enter()
+            self = .moveFiles(try reader.repeated(1), lost: try reader.repeated(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 30:
+            let outer = try reader.enter()
+            self = .forgetObjects(try reader.repeated(1))
+            try reader.leave(outer)
+            try reader.advance()
         case 21:
             let outer = try reader.enter()
             self = .erasePage(epoch: try reader.plain(1), closedBefore: try reader.plain(2), limit: try reader.plain(3))
@@ -562,6 +636,9 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         case (.keepImages(let left1), .keepImages(let right1)): return left1 == right1
         case (.releaseImages(let left1), .releaseImages(let right1)): return left1 == right1
         case (.repairFile(let left1, let left2), .repairFile(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.reserveObjects(let left1), .reserveObjects(let right1)): return left1 == right1
+        case (.moveFiles(let left1, let left2), .moveFiles(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.forgetObjects(let left1), .forgetObjects(let right1)): return left1 == right1
         case (.erasePage(let left1, let left2, let left3), .erasePage(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
         case (.markSeen(let left1, let left2), .markSeen(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.onProfile(let left1, let left2), .onProfile(let right1, let right2)): return left1 == right1 && left2 == right2

@@ -39,7 +39,12 @@ extension CaseEvent {
     package var raw: [UInt8] { interaction?.raw ?? [] }
 
     /// The event without its raw message.
-    package var withoutRaw: CaseEvent { changingInteraction { $0?.raw = [] } }
+    package var withoutRaw: CaseEvent {
+        changingInteraction {
+            $0?.raw = []
+            $0?.movedRaw = nil
+        }
+    }
 
     func changingInteraction(_ change: (inout Interaction?) -> Void) -> CaseEvent {
         var changed = interaction

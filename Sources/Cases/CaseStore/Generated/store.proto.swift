@@ -1409,3 +1409,40 @@ package struct DamagedFile: Hashable, Sendable, ProtoMessage {
         return true
     }
 }
+
+/// The space that a shard's attachments, images and original messages take.
+package struct FileUsage: Hashable, Sendable, ProtoMessage {
+    /// The bytes in the shard's own file.
+    package var localBytes: UInt64
+    /// The bytes in the bucket, and the number of objects that hold them.
+    package var movedBytes: UInt64
+    package var objects: UInt64
+    /// The objects that are still to be deleted.
+    package var deletionsWaiting: UInt64
+
+    package init(
+        localBytes: UInt64 = 0,
+        movedBytes: UInt64 = 0,
+        objects: UInt64 = 0,
+        deletionsWaiting: UInt64 = 0
+    ) {
+        self.localBytes = localBytes
+        self.movedBytes = movedBytes
+        self.objects = objects
+        self.deletionsWaiting = deletionsWaiting
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.deletionsWaiting)
+        writer.plain(3, self.objects)
+        writer.plain(2, self.movedBytes)
+        writer.plain(1, self.localBytes)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.localBytes = try reader.plain(1)
+        self.movedBytes = try reader.plain(2)
+        self.objects = try reader.plain(3)
+        self.deletionsWaiting = try reader.plain(4)
+    }
+}

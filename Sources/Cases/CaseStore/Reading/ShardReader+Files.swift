@@ -7,10 +7,14 @@ package enum FileContent: Hashable, Sendable {
     case intact([UInt8])
     /// This replica's bytes have changed. Another replica may have the right ones.
     case damaged
+    /// The bytes are in the bucket.
+    case moved(StoredObject)
     case missing
 
     /// The bytes, if they are intact.
     package var bytes: [UInt8]? { if case .intact(let bytes) = self { bytes } else { nil } }
+    /// The object, if the bytes have moved.
+    package var object: StoredObject? { if case .moved(let object) = self { object } else { nil } }
 }
 
 extension FilePart {
@@ -48,7 +52,8 @@ extension ShardReader {
                 return SHA256Digest(hashing: bytes) == digest ? .intact(bytes) : .damaged
             }
         }
-        return found ?? .missing
+        if let found { return found }
+        return try ObjectTable(sql: sql).find(part).map(FileContent.moved) ?? .missing
     }
 
     /// Returns the name under which a case has a file, or nil if it has no such attachment.
@@ -106,14 +111,15 @@ extension ShardReader {
         return parts
     }
 
-    private static func digest(_ bytes: [UInt8]) throws(StoreError) -> SHA256Digest {
+    static func digest(_ bytes: [UInt8]) throws(StoreError) -> SHA256Digest {
         guard let digest = SHA256Digest(bytes: bytes) else {
             throw .corrupt(detail: "a file's digest has another length")
         }
         return digest
     }
 
-    fileprivate func describe(_ part: FilePart) throws(StoreError) -> String {
+    /// Names a part's file and its case, for the operator.
+    package func describe(_ part: FilePart) throws(StoreError) -> String {
         switch part {
         case .original(let id, _): return "an original message of case \(id)"
         case .chunk(let file, _):

@@ -42,17 +42,8 @@ extension ShardReader {
         return Array(found.prefix(Self.page(limit)))
     }
 
-    /// Returns an entry's raw message. Nil if there is none, it was erased or is damaged, or it is
+    /// Reads an entry's raw message. It is missing if there is none, it was erased, or it is
     /// staff-only and `includeStaff` is false.
-    package func raw(
-        of id: CaseID,
-        entry number: UInt64,
-        includeStaff: Bool
-    ) throws(StoreError) -> [UInt8]? {
-        try original(of: id, entry: number, includeStaff: includeStaff).bytes
-    }
-
-    /// Reads an entry's raw message as `raw` does, but tells a damaged one from a missing one.
     package func original(
         of id: CaseID,
         entry number: UInt64,
@@ -116,8 +107,10 @@ extension ShardReader {
             guard let last = page.last else { return nil }
             for entry in page {
                 guard let digest = entry.rawDigest else { continue }
-                if try content(of: .original(caseID: id, digest: digest)).bytes == nil {
-                    return entry.version
+                switch try content(of: .original(caseID: id, digest: digest)) {
+                case .damaged, .missing: return entry.version
+                // Downloads and the backup's drill check an object.
+                case .intact, .moved: continue
                 }
             }
             after = last.number

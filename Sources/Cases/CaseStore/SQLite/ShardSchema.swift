@@ -8,7 +8,7 @@ import ReplicaStore
 enum ShardSchema {
     /// "CaSh" in ASCII.
     static let applicationID: Int64 = 0x4361_5368
-    static let version: Int64 = 15
+    static let version: Int64 = 16
 
     static let format = FileFormat(applicationID: applicationID, version: version, schema: sql)
 
@@ -153,9 +153,11 @@ enum ShardSchema {
         CREATE TABLE raw (
             case_id INTEGER NOT NULL,
             digest BLOB NOT NULL,
+            at INTEGER NOT NULL,
             message BLOB NOT NULL,
             UNIQUE (case_id, digest)
         );
+        CREATE INDEX raw_at ON raw (at);
         CREATE TABLE keys (
             seq INTEGER PRIMARY KEY,
             prefix INTEGER NOT NULL,
@@ -194,9 +196,18 @@ enum ShardSchema {
         CREATE INDEX cases_of_queue ON cases (queue, team, id)
             WHERE status BETWEEN 1 AND 7 OR status = 10 AND requester <> '';
         CREATE TABLE chunks (
-            file BLOB NOT NULL, number INTEGER NOT NULL, digest BLOB NOT NULL, bytes BLOB NOT NULL,
-            UNIQUE (file, number)
+            file BLOB NOT NULL, number INTEGER NOT NULL, digest BLOB NOT NULL, at INTEGER NOT NULL,
+            bytes BLOB NOT NULL, UNIQUE (file, number)
         );
+        CREATE INDEX chunks_at ON chunks (at);
+        CREATE TABLE objects (
+            case_id INTEGER NOT NULL, file BLOB NOT NULL, number INTEGER NOT NULL,
+            name BLOB NOT NULL, digest BLOB NOT NULL, size INTEGER NOT NULL,
+            PRIMARY KEY (case_id, file, number)
+        ) WITHOUT ROWID;
+        CREATE INDEX objects_name ON objects (name);
+        CREATE TABLE garbage (name BLOB PRIMARY KEY, due INTEGER NOT NULL) WITHOUT ROWID;
+        CREATE INDEX garbage_due ON garbage (due);
         CREATE TABLE file_uses (
             case_id INTEGER NOT NULL, file BLOB NOT NULL, at INTEGER NOT NULL,
             PRIMARY KEY (case_id, file)
@@ -296,6 +307,7 @@ enum ShardSchema {
         ("cases_tags", "tag, status, id DESC"), ("archived_tags", "tag, status, id DESC"),
         ("chunks", "file, number"), ("file_uses", "case_id, file"),
         ("uploads", "case_id, holder, file"),
+        ("objects", "case_id, file, number"), ("garbage", "name"),
         ("profiles", "id"), ("profile_identities", "identity, profile"),
         ("profile_words", "word, profile"),
         ("mentions", "user, case_id"),

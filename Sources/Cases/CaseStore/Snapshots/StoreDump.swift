@@ -49,7 +49,7 @@ extension StoreDump {
                 }
             }
             if try db.tableExists(Self.chunks) {
-                let columns = "file, number, digest, x''"
+                let columns = "file, number, digest, at, x''"
                 chunkKeys = try Self.blocks(of: Self.chunks, columns: columns, db, save)
             }
         }
@@ -94,6 +94,7 @@ extension StoreDump {
         fetch: (String, _ isDispensable: Bool) throws -> RowBlock?
     ) throws {
         let queue = try DatabaseQueue(path: location.uri)
+        try queue.writeWithoutTransaction { try DatabaseFile.allowShrinking($0) }
         try queue.write { db in
             try db.execute(
                 sql:

@@ -8,6 +8,7 @@ import ReplicaStore
 ///
 /// Invariant: every stored file has a row in `file_uses`. That row has case ID 0 until a command
 /// attaches the file to a case. An article's image has a row with `imageHolder`, and all its chunks.
+/// Only a file that cases alone use moves to the bucket: see `ObjectTable`.
 struct AttachmentTable {
     /// How long an uploaded file is kept if no command attaches it to a case.
     private static let uploadLifetime = TimeSpan.days(1)
@@ -15,7 +16,16 @@ struct AttachmentTable {
     /// Stands in `file_uses` for the knowledge base. No case has this ID.
     static let imageHolder = -1
 
+    /// Selects the objects of attachments that no case but ?1 uses. Images and uploads have their
+    /// own chunks, so they need no object.
+    private static let unshared = """
+        case_id = 0 AND NOT EXISTS (
+            SELECT 1 FROM file_uses WHERE file = objects.file AND case_id > 0 AND case_id <> ?1
+        )
+        """
+
     let sql: SQLConnection
+    private var objects: ObjectTable { ObjectTable(sql: sql) }
     private var uploads: UploadTable { UploadTable(sql: sql) }
 
     /// Counts an upload toward its budgets, and removes other unattached uploads if the shard's
@@ -43,11 +53,11 @@ struct AttachmentTable {
     ) throws(StoreError) {
         // A file that is sent again replaces the stored one, which may be damaged.
         let insert = """
-            INSERT INTO chunks VALUES (?1, ?2, ?3, ?4) ON CONFLICT (file, number)
+            INSERT INTO chunks VALUES (?1, ?2, ?3, ?5, ?4) ON CONFLICT (file, number)
             DO UPDATE SET digest = ?3, bytes = ?4 WHERE digest <> ?3 OR bytes <> ?4
             """
         let digest = FilePart.digest(ofChunk: bytes, number, of: file)
-        try sql.run(insert, file.bytes, number, digest.bytes, bytes)
+        try sql.run(insert, file.bytes, number, digest.bytes, bytes, time)
         try sql.run("INSERT OR REPLACE INTO file_uses VALUES (0, ?, ?)", file.bytes, time)
     }
 
@@ -66,7 +76,12 @@ struct AttachmentTable {
     }
 
     func isComplete(_ file: Attachment) throws(StoreError) -> Bool {
-        let select = "SELECT count(*) FROM chunks WHERE file = ?"
+        let select = """
+            SELECT count(*) FROM (
+                SELECT number FROM chunks WHERE file = ?1
+                UNION SELECT number FROM objects WHERE case_id = 0 AND file = ?1
+            )
+            """
         return try sql.first(select, file.sha256.bytes) { $0.integer(0) == file.chunkCount } == true
     }
 
@@ -82,7 +97,9 @@ struct AttachmentTable {
     /// Keeps a file as an image of the knowledge base, for at least `uploadLifetime`. Returns false
     /// if its content is not stored.
     func addImage(_ file: Attachment, at time: Timestamp) throws(StoreError) -> Bool {
-        guard try isComplete(file) else { return false }
+        let select = "SELECT count(*) FROM chunks WHERE file = ?"
+        let count = try sql.first(select, file.sha256.bytes) { $0.integer(0) }
+        guard count == Int64(file.chunkCount) else { return false }
         let insert = """
             INSERT INTO file_uses VALUES (?1, ?2, ?3)
             ON CONFLICT (case_id, file) DO UPDATE SET at = max(at, ?3)
@@ -120,10 +137,12 @@ struct AttachmentTable {
 
     /// Removes a case's files and unattached uploads, except those that another case uses.
     func erase(_ id: CaseID) throws(StoreError) {
+        let used = "file IN (SELECT file FROM file_uses WHERE case_id = ?1)"
+        try objects.discard("\(Self.unshared) AND \(used)", id)
         // First remove the rows that mark this case's files as pending uploads (case ID 0). A
         // retried upload leaves such a row, and it would keep the file from being deleted for
         // another day.
-        try release("case_id = 0 AND file IN (SELECT file FROM file_uses WHERE case_id = ?1)", id)
+        try release("case_id = 0 AND \(used)", id)
         try release("case_id = ?1", id)
         try release("case_id = 0 AND file IN (SELECT file FROM uploads WHERE case_id = ?1)", id)
         try uploads.erase(id)
@@ -131,6 +150,7 @@ struct AttachmentTable {
 
     /// Removes one file of a case, unless another case uses it.
     func erase(_ file: SHA256Digest, of id: CaseID) throws(StoreError) {
+        try objects.discard("\(Self.unshared) AND file = ?2", id, file.bytes)
         // A retried upload leaves a row with case ID 0, as in `erase(_:)`.
         try release("case_id = 0 AND file = ?1", file.bytes)
         try release("case_id = ?1 AND file = ?2", id, file.bytes)

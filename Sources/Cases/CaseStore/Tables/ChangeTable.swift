@@ -44,8 +44,8 @@ struct ChangeTable {
         insert.bind(10, Int64(change.moves ? 1 : 0))
         try insert.run()
         for raw in change.raws {
-            let insert = "INSERT OR IGNORE INTO raw (case_id, digest, message) VALUES (?, ?, ?)"
-            try sql.run(insert, change.id, raw.digest.bytes, raw.bytes)
+            let insert = "INSERT OR IGNORE INTO raw VALUES (?, ?, ?, ?)"
+            try sql.run(insert, change.id, raw.digest.bytes, change.at, raw.bytes)
         }
     }
 
@@ -78,6 +78,7 @@ struct ChangeTable {
             id
         )
         try sql.run("DELETE FROM raw WHERE case_id = ?", id)
+        try ObjectTable(sql: sql).discard("case_id = ?1", id)
     }
 
     /// Visits a case's rows in order, one at a time.
@@ -113,6 +114,7 @@ struct ChangeTable {
 
     func eraseRaw(_ digest: SHA256Digest, of id: CaseID) throws(StoreError) {
         try sql.run("DELETE FROM raw WHERE case_id = ? AND digest = ?", id, digest.bytes)
+        try ObjectTable(sql: sql).discard("case_id = ?1 AND file = ?2", id, digest.bytes)
     }
 
     /// Drops the names of an erased case's customers.

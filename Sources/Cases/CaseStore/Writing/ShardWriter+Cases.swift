@@ -172,15 +172,20 @@ extension ShardWriter {
         }
         // A damaged original is left out, or it would get a new digest that vouches for it. The
         // nightly comparison then finds that this replica differs.
-        message.interaction?.raw =
-            try reader.raw(of: record.id, entry: number, includeStaff: true) ?? []
+        let original = try reader.original(of: record.id, entry: number, includeStaff: true)
+        message.interaction?.raw = original.bytes ?? []
+        message.interaction?.movedRaw = original.object?.digest
         let queue = memory.state.service[record.queue]?.team.map {
             QueueRef(id: record.queue, team: $0)
         }
-        return try execute(
+        let made = try execute(
             command.creation(from: message, of: record, in: queue ?? defaultQueue),
             &changes
         )
+        if let object = original.object, case .success(let receipt) = made {
+            try objects.insert(object, for: .original(caseID: receipt.id, digest: object.digest))
+        }
+        return made
     }
 
     // Avoid copying `step` or its record into local variables. Each copy costs about twenty

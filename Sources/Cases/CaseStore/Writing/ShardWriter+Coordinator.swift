@@ -41,6 +41,15 @@ extension ShardWriter {
             // An erasure came first, so this entry has brought erased content back into the log.
             if !isStored { memory.state.erasedIndex = memory.state.appliedIndex }
             return try answer(count: isStored ? 1 : 0, more: false)
+        case .reserveObjects(let names):
+            try objects.reserve(names, at: memory.state.shardTime)
+            return try answer(count: 0, more: false)
+        case .moveFiles(let moved, let lost):
+            (memory.hasFiles, memory.shrunkIndex) = (true, memory.state.appliedIndex)
+            return try answer(count: try objects.move(moved, lost: lost), more: false)
+        case .forgetObjects(let names):
+            try objects.forget(names, at: memory.state.shardTime)
+            return try answer(count: 0, more: false)
         case .beginNight(let epoch, let night, let boundary):
             guard admit(epoch) else { return .refused(.staleEpoch) }
             try files.expire(at: memory.state.shardTime, limit: StoreLimits.uploadsExpiredMax)

@@ -52,6 +52,8 @@ final class ShardWriter {
         var hasErased = false
         /// True if this transaction wrote a file or a large email.
         var hasFiles = false
+        /// The last entry that moved files to the bucket, since the store was opened.
+        var shrunkIndex = LogIndex.zero
     }
 
     let shard: ShardID
@@ -81,6 +83,7 @@ final class ShardWriter {
     var deliveries: DeliveryTable { tables.deliveries }
     var history: ChangeTable { tables.history }
     var files: AttachmentTable { tables.files }
+    var objects: ObjectTable { ObjectTable(sql: sql) }
 
     init(
         _ db: Database,

@@ -60,6 +60,7 @@ extension Language {
             self("The cluster can't do that right now.")
         case .damaged, .misconfigured: self("Something went wrong. Please tell an admin.")
         case .attachmentDamaged: self("This file is damaged and can't be downloaded.")
+        case .bucketUnavailable: self("Older files can't be read right now. Try again later.")
         case .diskFull, .storage:
             self("Nothing can be saved right now. Your text is kept here. Please tell an admin.")
         case .quotaExceeded:

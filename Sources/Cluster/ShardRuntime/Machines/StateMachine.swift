@@ -16,8 +16,8 @@ package protocol StateMachine: AnyObject, Sendable {
     /// The index of the last entry that erased data from the store. Earlier log entries may still
     /// contain that data, so the log must be compacted up to this index.
     var erasedIndex: LogIndex { get }
-    /// The index of the last entry that a node must know at startup, before it can apply its log.
-    /// A checkpoint follows such an entry at once.
+    /// The index of the last entry that a node must know at startup, before it can apply its log,
+    /// or that has freed much space. A checkpoint follows such an entry at once.
     var urgentIndex: LogIndex { get }
     /// The machine's file, for taking and installing snapshots. Nil if the machine does not support
     /// snapshots.

@@ -48,6 +48,20 @@ extension WireError {
 
     var isFileDamaged: Bool { detail.kind == ErrorKind.attachmentDamaged.rawValue }
 
+    static let objectLost = WireError(
+        code: Code.dataLoss,
+        kind: .attachmentDamaged,
+        message: "this attachment is damaged or missing in the object storage"
+    )
+
+    /// Customers get this error too, so only the list of problems has the reason.
+    static let bucketUnavailable = WireError(
+        code: Code.unavailable,
+        kind: .bucketUnavailable,
+        message: "an older file is in the object storage, which does not respond: try again later",
+        retryAfterMilliseconds: 1_000
+    )
+
     /// The caller is no longer waiting for the response.
     static let cancelled = WireError(
         code: RPCStatusCode.cancelled.rawValue,

@@ -43,6 +43,9 @@ enum ShardQuestion {
         111: ReadImageChunk.self,
         112: ReadImagesSize.self,
         140: ReadFilePart.self,
+        142: ReadOriginal.self,
+        143: ReadFileUsage.self,
+        144: UsesObject.self,
         141: CheckReplica.self,
         145: FindWords.self,
         130: ReadCustomer.self,
@@ -98,6 +101,9 @@ extension ReadLatestVersions { static let fieldNumber: UInt64 = 160 }
 extension ReadImageChunk { static let fieldNumber: UInt64 = 111 }
 extension ReadImagesSize { static let fieldNumber: UInt64 = 112 }
 extension ReadFilePart { static let fieldNumber: UInt64 = 140 }
+extension ReadOriginal { static let fieldNumber: UInt64 = 142 }
+extension ReadFileUsage { static let fieldNumber: UInt64 = 143 }
+extension UsesObject { static let fieldNumber: UInt64 = 144 }
 extension CheckReplica { static let fieldNumber: UInt64 = 141 }
 extension FindWords { static let fieldNumber: UInt64 = 145 }
 extension ReadCustomer { static let fieldNumber: UInt64 = 130 }
@@ -308,22 +314,27 @@ package struct FindWords: Hashable, Sendable, ProtoMessage {
         package var excerpts: [RedactionExcerpt]
         /// The next query's `after`, or 0 at the end of the history.
         package var next: UInt64
+        /// The raw messages that the asking node must fetch and search.
+        package var moved: [FindWords.Moved]
 
         package init(
             entries: [EntryPlaces] = [],
             places: UInt32 = 0,
             originals: UInt32 = 0,
             excerpts: [RedactionExcerpt] = [],
-            next: UInt64 = 0
+            next: UInt64 = 0,
+            moved: [FindWords.Moved] = []
         ) {
             self.entries = entries
             self.places = places
             self.originals = originals
             self.excerpts = excerpts
             self.next = next
+            self.moved = moved
         }
 
         package func writeFields(to writer: inout ProtoWriter) {
+            writer.repeated(6, self.moved)
             writer.plain(5, self.next)
             writer.repeated(4, self.excerpts)
             writer.plain(3, self.originals)
@@ -337,6 +348,36 @@ package struct FindWords: Hashable, Sendable, ProtoMessage {
             self.originals = try reader.plain(3)
             self.excerpts = try reader.repeated(4)
             self.next = try reader.plain(5)
+            self.moved = try reader.repeated(6)
+        }
+    }
+
+    package struct Moved: Hashable, Sendable, ProtoMessage {
+        /// The result if the message has the words.
+        package var places: EntryPlaces
+        package var object: StoredObject
+        package var isEmail: Bool
+
+        package init(
+            places: EntryPlaces,
+            object: StoredObject,
+            isEmail: Bool = false
+        ) {
+            self.places = places
+            self.object = object
+            self.isEmail = isEmail
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(3, self.isEmail)
+            writer.plain(2, self.object)
+            writer.plain(1, self.places)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.places = try reader.plain(1)
+            self.object = try reader.plain(2)
+            self.isEmail = try reader.plain(3)
         }
     }
 
@@ -482,28 +523,35 @@ package struct ReadCreation: Hashable, Sendable, ProtoMessage {
         package var new: NewCase
         /// In a chat that began without a topic, the triggers that have acted so far.
         package var triggerNames: [String]
+        /// Set in place of the raw email if that has moved. The asking node fetches it.
+        package var original: StoredObject?
 
         package init(
             new: NewCase,
-            triggerNames: [String] = []
+            triggerNames: [String] = [],
+            original: StoredObject? = nil
         ) {
             self.new = new
             self.triggerNames = triggerNames
+            self.original = original
         }
 
         package func writeFields(to writer: inout ProtoWriter) {
             writer.repeated(155, self.triggerNames)
+            writer.optional(2, self.original)
             writer.plain(1, self.new)
         }
 
         package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
             self.new = try reader.plain(1)
+            self.original = try reader.optional(2)
             self.triggerNames = try reader.repeated(155)
         }
 
         package static func == (left: Self, right: Self) -> Bool {
             guard left.new == right.new else { return false }
             guard left.triggerNames.hasSameBytes(as: right.triggerNames) else { return false }
+            guard left.original == right.original else { return false }
             return true
         }
     }
@@ -975,6 +1023,62 @@ package struct ReadFilePart: Hashable, Sendable, ProtoMessage {
     }
 }
 
+/// Reads an entry's raw message. The caller has checked the rights.
+package struct ReadOriginal: Hashable, Sendable, ProtoMessage {
+    package var id: CaseID
+    package var entry: UInt64
+
+    package init(
+        id: CaseID,
+        entry: UInt64 = 0
+    ) {
+        self.id = id
+        self.entry = entry
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.entry)
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.id = try reader.plain(1)
+        self.entry = try reader.plain(2)
+    }
+}
+
+/// Reads the space that the shard's files take.
+package struct ReadFileUsage: Hashable, Sendable, ProtoMessage {
+    package init(
+    ) {
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+    }
+}
+
+/// Asks whether a file of the shard is in the object with this name.
+package struct UsesObject: Hashable, Sendable, ProtoMessage {
+    package var name: [UInt8]
+
+    package init(
+        _ name: [UInt8] = []
+    ) {
+        self.name = name
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.name)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.name = try reader.plain(1)
+    }
+}
+
 /// Reads a chunk of an article's image. It finds no other file, whatever its digest.
 package struct ReadImageChunk: Hashable, Sendable, ProtoMessage {
     package var file: SHA256Digest
@@ -1084,19 +1188,25 @@ package struct CheckReplica: Hashable, Sendable, ProtoMessage {
 
 package struct StoredChunk: Hashable, Sendable, ProtoMessage {
     package var content: [UInt8]
+    /// Set in place of `content` if the part has moved. The asking node fetches it.
+    package var object: StoredObject?
 
     package init(
-        content: [UInt8] = []
+        content: [UInt8] = [],
+        object: StoredObject? = nil
     ) {
         self.content = content
+        self.object = object
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(2, self.object)
         writer.plain(1, self.content)
     }
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.content = try reader.plain(1)
+        self.object = try reader.optional(2)
     }
 }
 

@@ -364,7 +364,7 @@ extension ShardCommand {
             .allowAutomatic, .rejectEmail, .setService, .retryDeliveries, .raiseVersion, .putChunk,
             .repairFile, .markSeen, .readMention, .onProfile, .eraseProfile, .skipNumbers,
             .importCase, .importMessages, .importProfile,
-            .addImage, .keepImages, .releaseImages:
+            .addImage, .keepImages, .releaseImages, .reserveObjects, .moveFiles, .forgetObjects:
             nil
         }
     }

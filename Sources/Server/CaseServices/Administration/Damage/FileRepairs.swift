@@ -118,7 +118,7 @@ final class FileRepairs: Sendable {
             } catch let error as WireError where error.isFileDamaged {
                 continue
             }
-            guard let content = good?.content else { continue }
+            guard let content = good?.content, good?.object == nil else { continue }
             let answer = try await context.propose(
                 .repairFile(file.part, content: content),
                 to: shard

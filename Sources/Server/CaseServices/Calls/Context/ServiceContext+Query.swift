@@ -27,11 +27,26 @@ extension ServiceContext {
     ) {
         guard Query.readsFile else { return queryOne(query, of: shard, consistency, call, reply) }
         queryOne(query, of: shard, consistency, call) { [self] result in
-            guard case .failure(let error) = result, error.isFileDamaged else {
-                return reply(result)
+            switch result {
+            case .success(let answer) where query.needsBucket(for: answer):
+                detached(reply) { [self] in try await complete(answer, to: query, of: shard) }
+            case .failure(let error) where error.isFileDamaged:
+                detached(reply) { [self] in
+                    try await complete(queryGoodCopy(query, of: shard), to: query, of: shard)
+                }
+            default: reply(result)
             }
-            detached(reply) { [self] in try await queryGoodCopy(query, of: shard) }
         }
+    }
+
+    private func complete<Query: ShardQuery>(
+        _ answer: Query.Answer,
+        to query: Query,
+        of shard: GroupRoute<ShardMachine>
+    ) async throws -> Query.Answer {
+        var answer = answer
+        if query.needsBucket(for: answer) { try await query.fetch(into: &answer, of: shard, self) }
+        return answer
     }
 
     /// Asks a shard's replicas in turn, until one has an intact copy of the query's file.

@@ -43,6 +43,7 @@ package final class ServiceContext: Sendable {
     let nodeProblems = NodeProblems()
     let suspectShards = SuspectShards()
     let alarms = JobAlarms()
+    let objects = BucketAccess()
     /// Encrypts what grants no right: positions, and the keys of drafts. Its key never changes.
     let seal: TokenSeal
     /// Encrypts a ``SealedToken``. Its key follows the directory's token key.

@@ -1,7 +1,9 @@
 import CaseAPI
+import CaseRuntime
 import CaseStore
 import Primitives
 import RPC
+import ShardRuntime
 
 /// A read of one shard, run against one snapshot on a node that has a replica. A remote query takes
 /// one round trip. `queries.proto` declares and numbers the queries.
@@ -19,6 +21,15 @@ protocol ShardQuery: ProtoMessage, Sendable {
 
     /// Runs the query on a reader thread. Must not wait for other work.
     func read(_ shard: ShardReader) throws -> Answer
+
+    /// Whether the answer lacks a file that has moved to the bucket. Only asked if `readsFile`.
+    func needsBucket(for answer: Answer) -> Bool
+    /// Fetches what the answer lacks. It runs on the asking node, and holds no reader thread.
+    func fetch(
+        into answer: inout Answer,
+        of shard: GroupRoute<ShardMachine>,
+        _ context: ServiceContext
+    ) async throws
 
     /// Answers from the leader's memory, on its event loop. Nil if the query needs the file.
     func read(fromMemoryOf store: ShardStore, through index: LogIndex) -> Answer?
@@ -46,16 +57,27 @@ extension WireError {
 struct FileDamage: Error {}
 
 extension FileContent {
-    /// Returns the bytes, or nil if the shard has no such file.
+    /// Returns the bytes or their object, or nil if the shard has no such file.
     /// - Throws: `FileDamage`.
-    func checked() throws -> [UInt8]? {
-        guard self != .damaged else { throw FileDamage() }
-        return bytes
+    func checked() throws -> StoredChunk? {
+        switch self {
+        case .intact(let bytes): StoredChunk(content: bytes)
+        case .moved(let object): StoredChunk(content: [], object: object)
+        case .damaged: throw FileDamage()
+        case .missing: nil
+        }
     }
 }
 
 extension ShardQuery {
     static var readsFile: Bool { false }
+
+    func needsBucket(for answer: Answer) -> Bool { false }
+    func fetch(
+        into answer: inout Answer,
+        of shard: GroupRoute<ShardMachine>,
+        _ context: ServiceContext
+    ) async throws {}
 
     func read(fromMemoryOf store: ShardStore, through index: LogIndex) -> Answer? { nil }
 

@@ -1,9 +1,11 @@
 import CaseAPI
 import CaseDirectory
 import CaseModel
+import CaseRuntime
 import CaseStore
 import Mail
 import Primitives
+import ShardRuntime
 
 /// A client's query about one case, consisting of the request and the caller.
 protocol CaseRead: ShardQuery where Answer: CallMessage {
@@ -303,12 +305,25 @@ extension GetOriginalEmail: CaseRead {
 
     func answer(about record: CaseRecord, in shard: ShardReader) throws -> GetOriginalEmailResponse
     {
-        let bytes = try shard.original(
-            of: record.id,
-            entry: request.entry,
-            includeStaff: caller.role != .requester
-        ).checked()
-        guard let bytes else {
+        let isStaff = caller.role != .requester
+        return try response(
+            shard.original(of: record.id, entry: request.entry, includeStaff: isStaff).checked()
+        )
+    }
+
+    func needsBucket(for answer: Answer) -> Bool { answer.content.isEmpty }
+
+    func fetch(
+        into answer: inout Answer,
+        of shard: GroupRoute<ShardMachine>,
+        _ context: ServiceContext
+    ) async throws {
+        let query = ReadOriginal(id: id, entry: request.entry)
+        answer = try response(await context.query(query, of: shard))
+    }
+
+    private func response(_ original: StoredChunk?) throws -> GetOriginalEmailResponse {
+        guard let bytes = original?.content else {
             throw WireError(
                 code: WireError.Code.notFound,
                 kind: .notFound,

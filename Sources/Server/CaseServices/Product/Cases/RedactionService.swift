@@ -1,7 +1,9 @@
 import CaseAPI
 import CaseModel
+import CaseRuntime
 import CaseStore
 import Mail
+import NIOPosix
 import Primitives
 import RPC
 import RPCServer
@@ -166,8 +168,18 @@ extension FindWords: ShardQuery {
                     let raw = try shard.original(of: id, entry: entry.number, includeStaff: true)
                         .checked()
                 else { continue }
-                bytes += raw.count
-                guard finder.isIn(raw: raw, of: entry.event.interaction?.channel) else { continue }
+                let isEmail = entry.event.interaction?.channel == .email
+                if let object = raw.object {
+                    let all = EntryPlaces(
+                        entry: entry.number,
+                        writtenAt: entry.writtenAt,
+                        texts: []
+                    )
+                    answer.moved.append(Moved(places: all, object: object, isEmail: isEmail))
+                    continue
+                }
+                bytes += raw.content.count
+                guard finder.isIn(raw: raw.content, isEmail: isEmail) else { continue }
             }
             answer.entries.append(
                 EntryPlaces(entry: entry.number, writtenAt: entry.writtenAt, texts: found.texts)
@@ -184,11 +196,30 @@ extension FindWords: ShardQuery {
         }
         return answer
     }
+
+    func needsBucket(for answer: Answer) -> Bool { !answer.moved.isEmpty }
+
+    func fetch(
+        into answer: inout Answer,
+        of shard: GroupRoute<ShardMachine>,
+        _ context: ServiceContext
+    ) async throws {
+        for moved in answer.moved {
+            let raw = try await context.content(of: moved.object, in: shard)
+            let hasWords = try await context.readers.runIfActive {
+                WordFinder(words)?.isIn(raw: raw, isEmail: moved.isEmail) == true
+            }
+            guard hasWords else { continue }
+            answer.entries.append(moved.places)
+            answer.originals += 1
+        }
+        answer.entries.sort { $0.entry < $1.entry }
+    }
 }
 
 extension WordFinder {
-    fileprivate func isIn(raw: [UInt8], of channel: CaseChannel?) -> Bool {
-        guard channel == .email else { return isIn(raw, .json) }
+    fileprivate func isIn(raw: [UInt8], isEmail: Bool) -> Bool {
+        guard isEmail else { return isIn(raw, .json) }
         return MailParser.hasText(in: raw) { text, isHTML in isIn(text, isHTML ? .html : .plain) }
     }
 }

@@ -282,28 +282,64 @@ extension GetAttachment: CaseRead {
         else { throw missing }
         if case .replyScheduled = entry.event, caller.role == .aiAgent { throw missing }
         let part = FilePart.chunk(file: file.sha256, number: UInt64(request.chunk))
-        guard let content = try shard.content(of: part).checked() else {
+        var answer = GetAttachmentResponse()
+        (answer.attachment, answer.more) = (file, request.chunk + 1 < file.chunkCount)
+        try fill(&answer, with: shard.content(of: part).checked())
+        return answer
+    }
+
+    func needsBucket(for answer: Answer) -> Bool {
+        answer.content.isEmpty && answer.attachment?.size != 0
+    }
+
+    func fetch(
+        into answer: inout Answer,
+        of shard: GroupRoute<ShardMachine>,
+        _ context: ServiceContext
+    ) async throws {
+        guard let file = answer.attachment else { return }
+        let part = FilePart.chunk(file: file.sha256, number: UInt64(request.chunk))
+        try fill(&answer, with: await context.query(ReadFilePart(part), of: shard))
+    }
+
+    private func fill(_ answer: inout Answer, with chunk: StoredChunk?) throws {
+        guard let content = chunk?.content else {
             throw WireError(
-                code: missing.code,
+                code: WireError.Code.notFound,
                 kind: .notFound,
                 field: "attachment",
                 message: "this attachment's content is not stored, or was lost in a restore"
             )
         }
-        return .with {
-            $0.attachment = file
-            $0.content = .init(content)
-            $0.more = request.chunk + 1 < file.chunkCount
-            if request.chunk == 0 { $0.viewableType = MailFile.viewableType(of: content) ?? "" }
-        }
+        answer.content = .init(content)
+        if request.chunk == 0 { answer.viewableType = MailFile.viewableType(of: content) ?? "" }
     }
 }
 
 extension ReadFilePart: ShardQuery {
     static let readsFile = true
 
+    func read(_ shard: ShardReader) throws -> StoredChunk? { try shard.content(of: part).checked() }
+}
+
+extension ReadOriginal: ShardQuery {
+    static let readsFile = true
+
     func read(_ shard: ShardReader) throws -> StoredChunk? {
-        try shard.content(of: part).checked().map { StoredChunk(content: $0) }
+        try shard.original(of: id, entry: entry, includeStaff: true).checked()
+    }
+}
+
+extension ShardQuery where Answer == StoredChunk? {
+    func needsBucket(for answer: StoredChunk?) -> Bool { answer?.object != nil }
+
+    func fetch(
+        into answer: inout StoredChunk?,
+        of shard: GroupRoute<ShardMachine>,
+        _ context: ServiceContext
+    ) async throws {
+        guard let object = answer?.object else { return }
+        answer = StoredChunk(content: try await context.content(of: object, in: shard))
     }
 }
 

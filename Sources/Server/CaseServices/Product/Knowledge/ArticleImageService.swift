@@ -204,7 +204,8 @@ extension ReadImageChunk: ShardQuery {
         guard let size = try shard.size(ofImage: file) else { return nil }
         var chunk = ImageChunk()
         chunk.content =
-            try shard.content(of: .chunk(file: file, number: UInt64(number))).checked() ?? []
+            try shard.content(of: .chunk(file: file, number: UInt64(number))).checked()?.content
+            ?? []
         (chunk.size, chunk.more) = (UInt32(size), (Int(number) + 1) * CaseLimits.chunkBytes < size)
         return chunk
     }

@@ -169,6 +169,11 @@ final class EmailSender: ShardListener, MailTransport {
                 // A node that is down may have a good copy.
                 let pause = Self.pause(after: attempt)
                 outcome = .postponed("one of its attachments is damaged", pause: pause)
+            } catch let error as WireError
+                where error.detail.kind == ErrorKind.bucketUnavailable.rawValue
+            {
+                let pause = Self.pause(after: attempt)
+                outcome = .postponed("the object storage does not respond", pause: pause)
             } catch {
                 let pause = Self.pause(after: attempt)
                 outcome = .postponed("its text can't be read now", pause: pause)
@@ -243,6 +248,11 @@ final class EmailSender: ShardListener, MailTransport {
                 entry: part.entry,
                 in: shard
             )
+        }
+        // A slow bucket must not count as a failure of the relay, which would pause all email.
+        guard bytes == 0 || NIODeadline.now() < deadline else {
+            let pause = Self.pause(after: attempt)
+            return (.postponed("its attachments took too long to read", pause: pause), false)
         }
         let mailbox = state.mailbox(mail.sender.address)
         let outcome: MailRelay.Outcome

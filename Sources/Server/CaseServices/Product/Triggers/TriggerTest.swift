@@ -1,9 +1,11 @@
 import CaseAPI
 import CaseDirectory
 import CaseModel
+import CaseRuntime
 import CaseStore
 import Mail
 import Primitives
+import ShardRuntime
 
 /// Tries one trigger on the latest cases as they were at its moment, with the matcher of the real run.
 ///
@@ -161,6 +163,7 @@ extension ReadCreation: ShardQuery {
     private static let entriesMax = 8
     /// The entries in which a chat's first real line is looked for.
     private static let chatEntriesMax = 50
+    static let readsFile = true
 
     func read(_ shard: ShardReader) throws -> Creation? {
         guard let id else { return nil }
@@ -176,9 +179,10 @@ extension ReadCreation: ShardQuery {
             break
         }
         new.firstMessage.interaction?.html = ""
+        var original = FileContent.missing
         if withRaw, !first.isRedacted {
-            let raw = try shard.raw(of: id, entry: 1, includeStaff: true)
-            new.firstMessage.interaction?.raw = raw ?? []
+            original = try shard.original(of: id, entry: 1, includeStaff: true)
+            new.firstMessage.interaction?.raw = original.bytes ?? []
         }
         var names: [String] = []
         if new.visitor?.awaitsTitle == true {
@@ -191,6 +195,17 @@ extension ReadCreation: ShardQuery {
                 new.firstMessage.text += "\n" + line.text
             }
         }
-        return Creation(new: new, triggerNames: names)
+        return Creation(new: new, triggerNames: names, original: original.object)
+    }
+
+    func needsBucket(for answer: Creation?) -> Bool { answer?.original != nil }
+
+    func fetch(
+        into answer: inout Creation?,
+        of shard: GroupRoute<ShardMachine>,
+        _ context: ServiceContext
+    ) async throws {
+        guard let object = answer?.original else { return }
+        answer?.new.firstMessage.interaction?.raw = try await context.content(of: object, in: shard)
     }
 }

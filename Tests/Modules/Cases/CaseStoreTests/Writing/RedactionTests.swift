@@ -135,7 +135,9 @@ import Testing
         #expect(record.title == "Was XXXXXXX" && record.fields.map(\.value) == ["kim/XXXXXXX"])
         #expect(record.lastMessage?.text == "Drop XXXXXXX, please")
         #expect(try everything().contains("<b>XXXXXXX</b>") && storedFiles() == [true, true])
-        #expect(try fixture.read { try $0.raw(of: id, entry: 1, includeStaff: true) } == nil)
+        #expect(
+            try fixture.read { try $0.original(of: id, entry: 1, includeStaff: true) } == .missing
+        )
         #expect(try fixture.verifiedVersions(of: id) == Int(record.version))
         #expect(fixture.store.state.erasedIndex == fixture.store.state.appliedIndex)
         let again = try fixture.act(People.boss, redaction, on: id)

@@ -48,7 +48,9 @@ import Testing
         )
         #expect(made.cc.isEmpty && made.redactedForRequester().links.isEmpty)
         try fixture.succeed(People.boss, .erase(reason: "asked for"), on: id)
-        let raw = try fixture.read { try $0.raw(of: made.id, entry: 1, includeStaff: false) }
+        let raw = try fixture.read {
+            try $0.original(of: made.id, entry: 1, includeStaff: false).bytes
+        }
         #expect(raw == [1, 2])
     }
 
