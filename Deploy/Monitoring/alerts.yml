@@ -286,6 +286,15 @@ groups:
           description: Read the reason in casectl backup status, and repeat casectl backup verify once it is mended.
           runbook: Deploy/Guide/operations/backup.md#checking-it
 
+      - alert: CaseClusterObjectStorageFailing
+        expr: max by (job) (casecluster_object_storage_failing) == 1
+        for: 30s
+        labels: {severity: warning}
+        annotations:
+          summary: "The object storage can't be used, so older attachments can't be opened."
+          description: casectl storage status names the reason.
+          runbook: Deploy/Guide/operations/object-storage.md#when-the-bucket-fails
+
       - alert: CaseClusterNotOpened
         expr: min by (job) (casecluster_restored_not_open) == 1
         for: 30m

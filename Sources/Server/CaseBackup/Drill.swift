@@ -10,12 +10,16 @@ package struct Drill: Sendable {
     private var repository: Repository { shipper.repository }
     /// The objects that are lost with their spares.
     private let lost = Findings()
-    /// The stored files that were damaged before they were backed up.
+    /// The stored files that were damaged before they were backed up, or are lost in the object storage.
     private let files = Findings()
     /// The missing spares that the drill has written.
     package let completed = Findings()
 
-    package init(of shipper: Shipper) { self.shipper = shipper }
+    package let objects: ObjectCheck
+
+    package init(of shipper: Shipper, objects: ObjectCheck) {
+        (self.shipper, self.objects) = (shipper, objects)
+    }
 
     /// Restores the latest state and verifies every case and file. Then reads every object and its
     /// spare, and repairs the one from the other. Calls `verified` with each shard's number of
@@ -94,6 +98,7 @@ package struct Drill: Sendable {
                 return ids.last
             }
         } while last != nil
+        try objects.run(on: store, of: shard, files)
         let expected = store.state.counts.reduce(0, +)
         try store.close()
         guard count == expected else {

@@ -12,6 +12,7 @@ import urllib.parse
 
 import pytest
 
+from bucket import S3Server
 from cluster import BIN, NODES, PEER, SEED, Refused, until
 from mailsystem import PASSWORD, SERVERS, letter
 from rig import MONITORING, get, isolated
@@ -223,6 +224,13 @@ def backup_damaged(rig, post, _):
     rig.ctl("admin", "backup", "create", "backup")
     next(rig.work.glob("backup/blocks/*/*")).write_bytes(b"")
     rig.refuses("is damaged", "admin", "backup", "verify")
+
+
+@raises("ObjectStorageFailing")
+def bucket_down(rig, post, _):
+    with pytest.MonkeyPatch.context() as monkeypatch, S3Server(rig, monkeypatch):
+        rig.ctl("admin", "storage", "set", "s3://backups/files", "--move-after", "1s")
+    post.send(letter("Lamp", "It is dark."))
 
 
 @raises("ReplicaDamaged")

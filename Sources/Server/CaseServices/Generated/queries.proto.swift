@@ -46,6 +46,7 @@ enum ShardQuestion {
         142: ReadOriginal.self,
         143: ReadFileUsage.self,
         144: UsesObject.self,
+        146: ListObjects.self,
         141: CheckReplica.self,
         145: FindWords.self,
         130: ReadCustomer.self,
@@ -104,6 +105,7 @@ extension ReadFilePart { static let fieldNumber: UInt64 = 140 }
 extension ReadOriginal { static let fieldNumber: UInt64 = 142 }
 extension ReadFileUsage { static let fieldNumber: UInt64 = 143 }
 extension UsesObject { static let fieldNumber: UInt64 = 144 }
+extension ListObjects { static let fieldNumber: UInt64 = 146 }
 extension CheckReplica { static let fieldNumber: UInt64 = 141 }
 extension FindWords { static let fieldNumber: UInt64 = 145 }
 extension ReadCustomer { static let fieldNumber: UInt64 = 130 }
@@ -1057,6 +1059,43 @@ package struct ReadFileUsage: Hashable, Sendable, ProtoMessage {
     }
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+    }
+}
+
+/// Reads the next page of the names of the shard's objects. It is empty at the end.
+package struct ListObjects: Hashable, Sendable, ProtoMessage {
+    package var after: [UInt8]
+
+    package init(
+        after: [UInt8] = []
+    ) {
+        self.after = after
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.after)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.after = try reader.plain(1)
+    }
+}
+
+package struct ObjectNames: Hashable, Sendable, ProtoMessage {
+    package var names: [[UInt8]]
+
+    package init(
+        names: [[UInt8]] = []
+    ) {
+        self.names = names
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.names)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.names = try reader.repeated(1)
     }
 }
 

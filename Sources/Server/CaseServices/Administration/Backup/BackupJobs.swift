@@ -266,7 +266,7 @@ package final class BackupJobs: Sendable {
             )
         )
         try await context.proposeSystem(.reportDrill(drill))
-        let run = Drill(of: shipper)
+        let run = Drill(of: shipper, objects: await accounts.objectCheck())
         var shards = onThread(of: UInt64.self) { [self] report in
             try Scratch.with(scratchPath + "/drill-\(UUID())") {
                 try run.run(scratch: $0, verified: report)
@@ -286,6 +286,7 @@ package final class BackupJobs: Sendable {
                 let reason = error is DamagedFiles ? "a stored file is damaged" : "\(error)"
                 log.notice("backup restore drill failed", metadata: ["reason": "\(reason)"])
             }
+            drill.objects = run.objects.verified
             if drill.finishedAt > .zero {
                 drill.completed = run.completed.take().joined(separator: "; ")
             }

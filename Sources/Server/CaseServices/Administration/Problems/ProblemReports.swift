@@ -41,6 +41,9 @@ struct ProblemReports: Sendable {
             {
                 measured.append(Problem(.backup, "the latest changes are not in it"))
             }
+            if let reason = context.objects.problem {
+                measured.append(Problem(.objectStorage, reason))
+            }
             let hasSuspended = context.shards.contains {
                 $0.isLeader && ($0.local?.machine.store.state.suspendedSize ?? 0) > 0
             }

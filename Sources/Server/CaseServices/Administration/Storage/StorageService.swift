@@ -4,6 +4,8 @@ import CaseDirectory
 import CaseModel
 import CaseStore
 import Mail
+import NIOCore
+import NIOPosix
 import Primitives
 import RPC
 import RPCServer
@@ -30,6 +32,12 @@ struct StorageService: Sendable {
 
     private func status() async throws -> StorageStatus {
         var status = StorageStatus()
+        for usage in try await context.queryAll(ReadFileUsage()) {
+            status.objects += usage.objects
+            status.movedBytes += usage.movedBytes
+            status.localBytes += usage.localBytes
+            status.deletionsWaiting += usage.deletionsWaiting
+        }
         guard let record = state.storage else { return status }
         (status.target, status.moving) = (record.target, record.isMoving)
         status.moveAfterMs = record.moveAfter.milliseconds
@@ -60,6 +68,7 @@ struct StorageService: Sendable {
             )
             if old?.target.isSamePlace(as: target) != true {
                 try await blocking(bucket.requireEmptyOrOwn)
+                if !request.acceptMissing { try await requireAllObjects(in: bucket) }
             }
             try await blocking(bucket.claim)
         } catch let error as BackupError { throw WireError.invalid("target", "\(error)") }
@@ -73,9 +82,50 @@ struct StorageService: Sendable {
         try await context.proposeSystem(.putStorage(record), by: actor)
         return try await status()
     }
+
+    /// Compares names alone. Each read and the drill check the contents.
+    private func requireAllObjects(in bucket: FileBucket) async throws {
+        var (count, missing) = (0, 0)
+        for shard in context.shards {
+            var page = try await context.query(ListObjects(after: []), of: shard).names
+            guard !page.isEmpty else { continue }
+            let present = try await blocking { try bucket.names(in: "\(shard.shard.rawValue)") }
+            while let last = page.last {
+                count += page.count
+                missing += page.count {
+                    !present.contains(StoredObject.path(of: $0, in: shard.shard))
+                }
+                page = try await context.query(ListObjects(after: last), of: shard).names
+            }
+        }
+        guard missing > 0 else { return }
+        throw WireError.invalid(
+            "target",
+            "lacks \(missing) of \(count) objects: copy the present folder there, or give up those files with --accept-missing"
+        )
+    }
+}
+
+extension ListObjects: ShardQuery {
+    func read(_ shard: ShardReader) throws -> ObjectNames {
+        ObjectNames(names: try shard.objects(after: after).map(\.name))
+    }
 }
 
 extension MailAccounts {
+    /// Returns the drill's check of the objects.
+    func objectCheck() async -> ObjectCheck {
+        let bucket: Result<FileBucket?, any Error>
+        do { bucket = .success(try await fileBucket()) } catch { bucket = .failure(error) }
+        return ObjectCheck(bucket: bucket) { [context] object, shard in
+            let answer = MultiThreadedEventLoopGroup.singleton.any().makePromise(of: Bool.self)
+            context.query(UsesObject(object.name), of: context.shards[Int(shard.rawValue)]) {
+                answer.completeWith($0.mapError { $0 })
+            }
+            return try answer.futureResult.wait()
+        }
+    }
+
     /// Returns the object storage's client, or nil if no bucket is set.
     func fileBucket() async throws -> FileBucket? {
         let state = context.system.machine.state

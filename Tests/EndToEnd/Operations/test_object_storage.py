@@ -1,0 +1,211 @@
+"""Moves attachments and original emails to a real S3 server: the setting, outages, the drill, restores, and a large move under kills."""
+import base64
+import concurrent.futures
+import contextlib
+import datetime
+import hashlib
+import http.client
+import os
+import random
+import re
+import shutil
+import signal
+import time
+import urllib.request
+
+import pytest
+from test_damage import await_backup
+
+from bucket import S3Server, s3
+from cluster import NODES, OPERATIONS, SEED, until
+from crm import Api
+
+PLACE = "s3://backups/files"
+MEGABYTES = int(os.environ.get("CASECLUSTER_MEGABYTES", 5_000))
+EMAIL = b"From: ann@kund.example\r\nTo: help@example.com\r\nSubject: Lamp\r\n\r\nA secret lamp.\r\n"
+
+
+def now():
+    return (datetime.datetime.now(datetime.UTC) + datetime.timedelta(milliseconds=1)).isoformat(timespec="milliseconds")[:-6] + "Z"
+
+
+def attach(api, content):
+    """Creates a case with one attachment, and returns its id."""
+    key = hashlib.sha256(content).hexdigest()
+    token = api("Cases/UploadAttachment", create_key=key, file_name="scan.bin", content=base64.b64encode(content).decode())["token"]
+    return api.create(idempotency_key=key, attachments=[token])
+
+
+def download(api, case):
+    """Returns the attachment of a case, or None after an error."""
+    chunks = []
+    while True:
+        status, answer = api.send("Cases/GetAttachment", {"case_id": case, "entry": 1, "attachment": 1, "chunk": len(chunks)})
+        if status != 200:
+            return None
+        chunks.append(base64.b64decode(answer["content"]))
+        if not answer["more"]:
+            return b"".join(chunks)
+
+
+def keys(folder):
+    return set(re.findall(rf"<Key>{folder}/(\d+/\w+)</Key>", s3("GET", f"backups?prefix={folder}").decode()))
+
+
+def restore(cluster, node, cut):
+    """Restores with the first copy of the rescue file, starts that node alone, and returns an admin's and a supervisor's connection."""
+    cluster.offline(node, "restore", "--rescue-file", "rescue.json", "--at", cut)
+    cluster.start([node])
+    until("the new admin token", (cluster.work / f"data-{node}/admin.token").exists)
+    cluster.ctl(f"data-{node}/admin", "token", "issue", "sara", "--to", f"sara-{node}.token", nodes=[node])
+    return Api(cluster, f"data-{node}/admin", node), Api(cluster, f"sara-{node}", node)
+
+
+def test_files_move_to_a_bucket_and_survive_an_outage_a_change_of_bucket_and_restores(cluster, monkeypatch):
+    def set_bucket(location, **fields):
+        target = {"location": location, "endpoint": os.environ["AWS_ENDPOINT_URL"], "access_key": "test"}
+        return str(admin.send("Storage/Set", {"target": target, "secret": "s3-sesame"} | fields))
+
+    def problems():
+        return [problem["kind"] for problem in admin("Cluster/Status")["problems"]]
+
+    with S3Server(cluster, monkeypatch) as server:
+        cluster.start([1], "--shards", "1")
+        cluster.add("sara", "--role", "supervisor")
+        admin, sara = Api(cluster, "admin"), Api(cluster, "sara")
+        # This backup has neither a key nor credentials, so it is the hardest case for the rescue file.
+        cluster.ctl("admin", "backup", "create", "backup")
+        shutil.copy(cluster.work / "data-1/rescue.json", cluster.work)
+        photo, scan = os.urandom(1_100_000), b"A secret scan."
+        with_photo, with_scan = attach(sara, photo), attach(sara, scan)
+        mailed = cluster.ctl("sara", "intake", "email", "-", text=EMAIL.decode())[0]["id"]
+        before = now()
+
+        s3("PUT", "backups/taken/readme")
+        assert "holds other files" in set_bucket("s3://backups/taken") and "write s3://" in set_bucket("/tmp")
+        assert "refused the access key" in set_bucket(PLACE, secret="wrong") and sara.send("Storage/Stop", {})[0] == 403
+        cluster.ctl("admin", "storage", "set", PLACE, "--move-after", "1s")
+        admin("Directory/RotateTokenKey")
+        until("all has moved", lambda: admin("Storage/Status")["local_bytes"] == 0)
+        after, moved = now(), {key: s3("GET", f"backups/files/{key}") for key in keys("files")}
+        assert len(moved) == admin("Storage/Status")["objects"] == 4 and not any(b"secret" in content for content in moved.values())
+        assert (download(sara, with_photo), download(sara, with_scan)) == (photo, scan)
+        assert base64.b64decode(sara("Cases/GetOriginalEmail", case_id=mailed, entry=1)["content"]) == EMAIL
+
+        # Another bucket must have every object.
+        largest = max(moved, key=lambda key: len(moved[key]))
+        assert "stop the move first" in set_bucket("s3://backups/new")
+        assert not cluster.ctl("admin", "storage", "stop")[0]["moving"]
+        for key in {*moved, "casecluster-files"} - {largest}:
+            s3("PUT", f"backups/new/{key}", s3("GET", f"backups/files/{key}"))
+        assert "lacks 1 of 4 objects" in set_bucket("s3://backups/new")
+        s3("PUT", f"backups/new/{largest}", moved[largest])
+        assert "'moving': True" in set_bucket("s3://backups/new")
+
+        s3("PUT", f"backups/new/{largest}", moved[largest][:-1])
+        await_backup(cluster, after)
+        cluster.refuses(f"the attachment scan.bin of case {with_photo} is damaged in the object storage", "admin", "backup", "verify")
+        s3("PUT", f"backups/new/{largest}", moved[largest])
+        # The backup may still name the erased object, which is no damage.
+        cluster.ctl("sara", "case", "erase", with_scan, "--text", "asked for")
+        until("the erased file's object is deleted", lambda: len(keys("new")) == 3)
+        assert cluster.ctl("admin", "backup", "verify")[0]["drill"]["objects"] == 3
+        await_backup(cluster, now())
+
+        # Both restores repeat the erasure. The second names the first folder, and deletes nothing there until it is opened.
+        for node, cut in (2, before), (3, after):
+            restored_admin, restored = restore(cluster, node, cut)
+            assert download(restored, with_photo) == photo and download(restored, with_scan) is None
+        assert restored_admin("Storage/Status")["deletions_waiting"] == 1
+
+        server.kill()
+        assert download(sara, with_photo) is None and download(sara, attach(sara, b"New")) == b"New"
+        until("the problem is shown", lambda: "object_storage" in problems())
+        metrics = f"http://{cluster.address(1, OPERATIONS)}/metrics"
+        until("the metric shows it", lambda: b"object_storage_failing 1" in urllib.request.urlopen(metrics).read())
+        server.start()
+        until("the problem is gone", lambda: download(sara, with_photo) == photo and "object_storage" not in problems())
+
+        assert keys("files") == moved.keys()
+        restored_admin("Backups/Open")
+        until("the opened cluster deletes the erased file's object", lambda: len(keys("files")) == 3)
+
+
+@pytest.mark.release(job="object-storage")
+@pytest.mark.timeout(4 * 3_600)
+def test_gigabytes_move_while_nodes_and_the_bucket_are_killed(cluster, monkeypatch):
+    def retried(who, call):
+        """Asks the running nodes in turn until one answers."""
+        def attempt():
+            with contextlib.suppress(AssertionError, OSError, http.client.HTTPException):
+                return call(Api(cluster, who, random.choice(list(cluster.processes))))
+        return until("an answer", attempt, 300)
+
+    def status():
+        return retried("admin", lambda api: api("Storage/Status"))
+
+    def shard_bytes():
+        """The size of the shards' files on the node that has most."""
+        return max(sum(path.stat().st_size for path in cluster.work.glob(f"data-{node}/store/shard-????.sqlite*")) for node in NODES)
+
+    def stop(node, how):
+        with open(f"/proc/{cluster.processes[node].pid}/status") as lines:
+            peaks.append(int(re.search(r"VmHWM:\s*(\d+)", lines.read())[1]) * 1_024)
+        cluster.stop(node, how)
+
+    def check(when, who):
+        began = time.monotonic()
+        found = pool.map(lambda case: hashlib.sha256(retried(who, lambda api: download(api, case))).digest(), digests)
+        assert dict(zip(digests, found)) == digests, when
+        print(f"{when}: {len(digests)} attachments have their SHA-256 ({time.monotonic() - began:.0f} s)")
+
+    def add(size):
+        content = os.urandom(size)
+        return retried("sara", lambda api: attach(api, content)), hashlib.sha256(content).digest()
+
+    draw, sizes, peaks, seconds = random.Random(SEED), [], [], 120 + MEGABYTES
+    while sum(sizes) < MEGABYTES * 1_000_000:
+        sizes.append(draw.randint(1_000, draw.choice([100_000, 1_000_000, 8_000_000])))
+    options = ["--shards", "4", *cluster.peers()]
+    cluster.call_seconds = seconds
+    with S3Server(cluster, monkeypatch) as server, concurrent.futures.ThreadPoolExecutor(2) as pool:
+        cluster.start(NODES, *options)
+        cluster.add("sara", "--role", "supervisor")
+        digests = dict(pool.map(add, sizes))
+        cluster.ctl("admin", "backup", "create", "backup", "--encrypt")
+        shutil.copy(cluster.work / "data-1/rescue.json", cluster.work)
+        full, before, began = shard_bytes(), now(), time.monotonic()
+
+        cluster.ctl("admin", "storage", "set", PLACE, "--move-after", "1s")
+        victims = [*NODES, "bucket", "bucket"]
+        draw.shuffle(victims)
+        for step, victim in enumerate(victims):
+            until("the move goes on", lambda: status()["moved_bytes"] >= sum(sizes) * step / (len(victims) + 3), seconds)
+            if victim == "bucket":
+                server.kill()
+            else:
+                stop(victim, signal.SIGKILL)
+            print(f"killed {victim} at {status()['moved_bytes'] / sum(sizes):.0%}")
+            server.start() if victim == "bucket" else cluster.start([victim], *options)
+        until("all has moved", lambda: status()["local_bytes"] == 0, seconds)
+        after = now()
+        print(f"{sum(sizes) / 1e6:.0f} MB moved to {status()['objects']} objects in {time.monotonic() - began:.0f} s")
+        check("after the move", "sara")
+        with contextlib.suppress(AssertionError):  # The assertion below has the figures.
+            until("the shards shrink", lambda: shard_bytes() < full / 10, 300)
+        print(f"a node's shards: {full / 1e6:.0f} MB before, {shard_bytes() / 1e6:.1f} MB after")
+        assert shard_bytes() < full / 10
+
+        until("the backup has the move", lambda: (retried("admin", lambda api: api("Backups/Status"))["restorable_until"] or "") > after, seconds)
+        assert cluster.ctl("admin", "backup", "verify")[0]["drill"]["objects"] == status()["objects"]
+        for node in NODES:
+            stop(node, signal.SIGKILL)
+            shutil.rmtree(cluster.work / f"data-{node}")
+        for node, when, cut in (4, "before", before), (5, "after", after):
+            admin, _ = restore(cluster, node, cut)
+            assert admin("Storage/Status")["moved_bytes"] == (sum(sizes) if when == "after" else 0)
+            check(f"restored to {when} the move", f"sara-{node}")
+            stop(node, signal.SIGKILL)
+            shutil.rmtree(cluster.work / f"data-{node}")
+    print(f"a node's peak memory: {max(peaks) / 1e6:.0f} MB")
+    assert max(peaks) < 400_000_000
