@@ -4,13 +4,16 @@ import RPC
 
 /// An error as sent to clients: a gRPC status code, a human-readable message and machine-readable
 /// details.
-package struct WireError: Error, Sendable {
+package struct WireError: Error, Sendable, CustomStringConvertible {
     /// The gRPC status code, as defined by `google.rpc.Code`.
     package let code: Int
     /// Describes the cause. Never contains case content.
     package let message: String
     /// The details, which are sent in the trailer `casecluster-error-bin`.
     package let detail: ErrorDetail
+
+    /// The error as a log line shows it.
+    package var description: String { "\(message) (\(detail.kind))" }
 
     package init(code: Int, message: String, detail: ErrorDetail) {
         self.code = code
