@@ -8,7 +8,7 @@ import Mail
 
     static func main() throws {
         var slowest = 0.0
-        var centre = MailCentre()
+        var centre = MailSetup()
         centre.masksCardNumbers = true
         for (number, kind) in HostileMails.kinds.enumerated() {
             if let folder = CommandLine.arguments.dropFirst().first {

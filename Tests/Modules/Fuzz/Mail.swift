@@ -16,7 +16,7 @@ func fuzz(_ start: UnsafePointer<UInt8>, _ count: Int) -> Int32 {
     }
     _ = Markdown.rewriting(Markdown.unwrapped(source)) { $0.isImage ? "" : "/help/a" }
     _ = Markdown(Markdown.converting(html: source).text).html(hasAnchors: true)
-    var centre = MailCentre()
+    var centre = MailSetup()
     centre.masksCardNumbers = true
     guard let (contact, _) = try? MailParser.parse(bytes, centre: centre, keptBytesMax: 2_048)
     else {
