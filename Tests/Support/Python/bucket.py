@@ -39,7 +39,7 @@ class S3Server:
         self.folder, port = cluster.work / "s3", cluster.port + 40
         ports = [f"-{part}.port={port + number}" for number, part in enumerate(("s3", "master", "volume", "filer"))]
         self.command = [program("weed", "seaweedfs"), "server", "-dir=.", "-s3", "-s3.config=users", f"-ip={host}", f"-ip.bind={host}", "-volume.max=50",
-                        "-master.volumeSizeLimitMB=256", *ports]
+                        "-master.volumeSizeLimitMB=256", "-s3.port.iceberg=0", *ports]
         self.folder.mkdir()
         (self.folder / "users").write_text(json.dumps({"identities": [
             {"name": "test", "credentials": [{"accessKey": "test", "secretKey": "s3-sesame"}], "actions": ["Admin"]}]}))
