@@ -64,6 +64,9 @@ package final class ConnectionTable: Sendable {
 
     // MARK: For the listener
 
+    /// Whether any connection could reach an idle timeout.
+    var needsSweeps: Bool { (idleTimeouts.anonymous ?? idleTimeouts.known) != nil && count > 0 }
+
     /// Adds a connection. Evicts another connection if the table is full.
     func admit(_ channel: any Channel) {
         let now = NIODeadline.now()

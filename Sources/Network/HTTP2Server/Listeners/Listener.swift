@@ -10,8 +10,6 @@ package enum Listener {
     private static let backlog: Int32 = 4_096
     /// The maximum number of connections accepted in one batch.
     private static let acceptsMax: UInt = 8
-    /// How often idle timeouts are checked.
-    private static let sweepInterval = TimeAmount.milliseconds(500)
 
     /// Listens on an address. Port 0 selects any free port. `prepare` runs on each connection's
     /// event loop.
@@ -24,7 +22,7 @@ package enum Listener {
         connections: ConnectionTable,
         prepare: @escaping @Sendable (any Channel) throws -> Void
     ) async throws -> any Channel {
-        let channel = try await ServerBootstrap(group: group)
+        try await ServerBootstrap(group: group)
             .serverChannelOption(.backlog, value: backlog)
             .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
             .serverChannelOption(.maxMessagesPerRead, value: acceptsMax)
@@ -39,12 +37,6 @@ package enum Listener {
             }
             .bind(host: host, port: port)
             .get()
-        let sweeping = channel.eventLoop.scheduleRepeatedTask(
-            initialDelay: sweepInterval,
-            delay: sweepInterval
-        ) { _ in connections.sweep(now: .now()) }
-        channel.closeFuture.whenComplete { _ in sweeping.cancel() }
-        return channel
     }
 }
 
@@ -57,15 +49,19 @@ private final class AcceptHandler: ChannelInboundHandler {
     /// The delay before retrying `accept` after running out of descriptors. An evicted connection
     /// closes within this time.
     private static let pause = TimeAmount.milliseconds(5)
+    /// How often idle timeouts are checked while there are connections.
+    private static let sweepInterval = TimeAmount.milliseconds(500)
 
     private let connections: ConnectionTable
     private var isPaused = false
+    private var isSweeping = false
 
     init(_ connections: ConnectionTable) { self.connections = connections }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         let connection = unwrapInboundIn(data)
         connections.admit(connection)
+        if !isSweeping { sweepLater(context.channel) }
         let server = NIOLoopBound((self, context.channel), eventLoop: context.eventLoop)
         let loop = context.eventLoop
         connection.closeFuture.whenComplete { [connections] _ in
@@ -86,6 +82,15 @@ private final class AcceptHandler: ChannelInboundHandler {
         pause(context.channel)
         let channel = context.channel
         context.eventLoop.assumeIsolated().scheduleTask(in: Self.pause) { self.resume(channel) }
+    }
+
+    private func sweepLater(_ channel: any Channel) {
+        isSweeping = channel.isActive && connections.needsSweeps
+        guard isSweeping else { return }
+        channel.eventLoop.assumeIsolated().scheduleTask(in: Self.sweepInterval) {
+            self.connections.sweep(now: .now())
+            self.sweepLater(channel)
+        }
     }
 
     private func pause(_ channel: any Channel) {
