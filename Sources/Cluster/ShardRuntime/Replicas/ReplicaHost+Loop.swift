@@ -109,6 +109,7 @@ extension ReplicaHost {
         guard !state.isStopped, number > state.tick else { return }
         // The ticker's count began before this replica did.
         if state.tick == 0 { state.tick = number - 1 }
+        dropStalledTicks(before: number, &state)
         if log.isHeld(by: group) { releaseLog(&state) }
         // Free the entries that a follower has fetched since the last checkpoint.
         if state.driver.neededAfter != state.neededAfter,

@@ -32,6 +32,15 @@ extension ReplicaHost {
         )
     }
 
+    /// Drops as many skipped ticks as the tick `number` is late. A starved process gets few ticks
+    /// while it is awake, and must not suspect its peers sooner because it rests.
+    func dropStalledTicks(before number: Int, _ state: inout ReplicaLoopState) {
+        guard state.isResting else { return }
+        let passed = Int((monotonic - state.tickedAt) / ReplicaTicker.milliseconds)
+        let late = max(0, passed - (number - state.tick))
+        state.tick = min(state.tick + late, number - 1)
+    }
+
     /// Leaves a message in the inbox until the next tick, if it tells a resting replica nothing
     /// new. The response to a heartbeat then shares a frame with this node's own heartbeats.
     /// - Returns: False if the message must be handled now.

@@ -116,6 +116,7 @@ final class GroupNode: Sendable {
         var checkpointEntries = 1_000_000
         var retainedBytes = 1 << 20
         var segmentBytes = 4 << 20
+        var clock: any MachineClock = OwnMachineClock()
         /// The faults to inject into each node's log.
         var faults: [NodeID: FileFaults] = [:]
     }
@@ -184,7 +185,7 @@ final class GroupNode: Sendable {
             machine: machine,
             environment: ReplicaHost<ShardMachine>.Environment(
                 eventLoop: NIOSingletons.posixEventLoopGroup.next(),
-                clock: SystemClock(floor: .zero),
+                clock: SystemClock(floor: .zero, machine: options.clock),
                 log: self.log,
                 storeLane: lanes[0],
                 checkpointLane: lanes[1],

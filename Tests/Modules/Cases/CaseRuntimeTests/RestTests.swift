@@ -1,5 +1,6 @@
 import Primitives
 import RaftCore
+import Synchronization
 import TestSupport
 import TestTraits
 import Testing
@@ -8,15 +9,24 @@ import Testing
 
 /// A follower that the test ticks by hand, and whose leader the test plays.
 @Suite(.short, .timeLimit(.minutes(1))) struct RestTests {
+    private final class HandClock: MachineClock {
+        let milliseconds = Atomic<Int64>(0)
+
+        func wall() -> Timestamp { SystemClock.wall() }
+        func monotonicMilliseconds() -> Int64 { milliseconds.load(ordering: .relaxed) }
+    }
+
     @Test func anIdleFollowerRestsAndStillCampaignsInTime() async throws {
-        let (temporary, transport) = (try TemporaryDirectory(), DirectTransport())
+        let (temporary, transport, clock) = (
+            try TemporaryDirectory(), DirectTransport(), HandClock()
+        )
         let node = try GroupNode(
             NodeID(2),
             "\(temporary.path)/node",
             founding: Configuration(voters: [NodeID(1), NodeID(2), NodeID(3)]),
             transport: transport,
             board: LeadershipBoard(),
-            options: GroupNode.Options()
+            options: GroupNode.Options(clock: clock)
         )
         let (host, term, index) = (node.host, Term(1), LogIndex(1))
         let heartbeat = Message(
@@ -30,6 +40,7 @@ import Testing
         var number = 0
         func tick() async -> RaftStatus {
             number += 1
+            clock.milliseconds.add(ReplicaTicker.milliseconds, ordering: .relaxed)
             host.tick(number)
             // The second reply follows the end of the tick's batch.
             _ = await awaitCallback(host.status)
@@ -54,6 +65,14 @@ import Testing
         }
         #expect(node.log.syncedPosition == written)
 
+        // A stalled process counts one tick for each time that it runs.
+        for _ in 0..<8 {
+            number += ReplicaTicker.heartbeatTicks - 1
+            clock.milliseconds.add(1_000, ordering: .relaxed)
+            #expect(await tick().role == .follower)
+        }
+        await beat()
+
         // No read waits for a tick, and no heartbeat waits behind another.
         var forRead = heartbeat
         forRead.context = [1]
@@ -65,12 +84,7 @@ import Testing
         while await tick().role == .follower {
             #expect(number - heard < ReplicaTicker.electionTicks || !host.ports.link.isResting)
         }
-        // The heartbeat may have come up to three ticks after `heard`, by the machine's clock.
-        #expect(
-            (ReplicaTicker.electionTicks..<2 * ReplicaTicker.electionTicks + 3).contains(
-                number - heard
-            )
-        )
+        #expect((number - heard) / ReplicaTicker.electionTicks == 1)
         try node.close()
         transport.close()
     }
