@@ -11,13 +11,14 @@ import re
 import shutil
 import signal
 import time
+import urllib.parse
 import urllib.request
 
 import pytest
 from test_damage import await_backup
 
 from bucket import S3Server, s3
-from cluster import NODES, OPERATIONS, SEED, until
+from cluster import DESK, NODES, OPERATIONS, SEED, until
 from crm import Api
 
 PLACE = "s3://backups/files"
@@ -66,9 +67,15 @@ def test_files_move_to_a_bucket_and_survive_an_outage_a_change_of_bucket_and_res
         target = {"location": location, "endpoint": os.environ["AWS_ENDPOINT_URL"], "access_key": "test"}
         return str(admin.send("Storage/Set", {"target": target, "secret": "s3-sesame"} | fields))
 
+    def desk(path, **form):
+        request = urllib.request.Request(f"http://{cluster.address(1, DESK)}{path}", urllib.parse.urlencode(form).encode() or None,
+                                         {"Sec-Fetch-Site": "same-origin"})
+        return browser.open(request).read().decode()
+
     def problems():
         return [problem["kind"] for problem in admin("Cluster/Status")["problems"]]
 
+    browser = urllib.request.build_opener(urllib.request.HTTPCookieProcessor())
     with S3Server(cluster, monkeypatch) as server:
         cluster.start([1], "--shards", "1")
         cluster.add("sara", "--role", "supervisor")
@@ -100,7 +107,12 @@ def test_files_move_to_a_bucket_and_survive_an_outage_a_change_of_bucket_and_res
             s3("PUT", f"backups/new/{key}", s3("GET", f"backups/files/{key}"))
         assert "lacks 1 of 4 objects" in set_bucket("s3://backups/new")
         s3("PUT", f"backups/new/{largest}", moved[largest])
-        assert "'moving': True" in set_bucket("s3://backups/new")
+        desk("/signin", token=admin.token)
+        form = {"location": "s3://backups/new", "endpoint": os.environ["AWS_ENDPOINT_URL"], "access-key": "test", "secret": "s3-sesame"}
+        page = desk("/settings/storage", **form)
+        assert "1.1 MB are in the bucket" in page and "Stop moving files" in page
+        audit = desk("/settings/audit")
+        assert "changed the object storage" in audit and "sesame" not in page + audit
 
         s3("PUT", f"backups/new/{largest}", moved[largest][:-1])
         await_backup(cluster, after)
