@@ -23,6 +23,7 @@ from crm import Api
 
 PLACE = "s3://backups/files"
 MEGABYTES = int(os.environ.get("CASECLUSTER_MEGABYTES", 5_000))
+PHOTO, SCAN = os.urandom(1_100_000), b"A secret scan."
 EMAIL = b"From: ann@kund.example\r\nTo: help@example.com\r\nSubject: Lamp\r\n\r\nA secret lamp.\r\n"
 
 
@@ -62,90 +63,119 @@ def restore(cluster, node, cut):
     return Api(cluster, f"data-{node}/admin", node), Api(cluster, f"sara-{node}", node)
 
 
-def test_files_move_to_a_bucket_and_survive_an_outage_a_change_of_bucket_and_restores(cluster, monkeypatch):
+@pytest.fixture
+def server(cluster, monkeypatch):
+    with S3Server(cluster, monkeypatch) as server:
+        yield server
+
+
+def start(cluster):
+    """Starts a node with a backup, and returns an admin's and a supervisor's connection."""
+    cluster.start([1], "--shards", "1")
+    cluster.add("sara", "--role", "supervisor")
+    # This backup has neither a key nor credentials, so it is the hardest case for the rescue file.
+    cluster.ctl("admin", "backup", "create", "backup")
+    shutil.copy(cluster.work / "data-1/rescue.json", cluster.work)
+    return Api(cluster, "admin"), Api(cluster, "sara")
+
+
+def move(cluster, admin):
+    cluster.ctl("admin", "storage", "set", PLACE, "--move-after", "1s")
+    until("all has moved", lambda: admin("Storage/Status")["local_bytes"] == 0)
+
+
+def has_problem(admin):
+    return any(problem["kind"] == "object_storage" for problem in admin("Cluster/Status")["problems"])
+
+
+def test_files_move_to_a_bucket_that_is_checked_and_watched(cluster, server):
     def set_bucket(location, **fields):
         target = {"location": location, "endpoint": os.environ["AWS_ENDPOINT_URL"], "access_key": "test"}
-        return str(admin.send("Storage/Set", {"target": target, "secret": "s3-sesame"} | fields))
+        return admin.send("Storage/Set", {"target": target, "secret": "s3-sesame"} | fields)[1]
 
     def desk(path, **form):
         request = urllib.request.Request(f"http://{cluster.address(1, DESK)}{path}", urllib.parse.urlencode(form).encode() or None,
                                          {"Sec-Fetch-Site": "same-origin"})
         return browser.open(request).read().decode()
 
-    def problems():
-        return [problem["kind"] for problem in admin("Cluster/Status")["problems"]]
-
     browser = urllib.request.build_opener(urllib.request.HTTPCookieProcessor())
-    with S3Server(cluster, monkeypatch) as server:
-        cluster.start([1], "--shards", "1")
-        cluster.add("sara", "--role", "supervisor")
-        admin, sara = Api(cluster, "admin"), Api(cluster, "sara")
-        # This backup has neither a key nor credentials, so it is the hardest case for the rescue file.
-        cluster.ctl("admin", "backup", "create", "backup")
-        shutil.copy(cluster.work / "data-1/rescue.json", cluster.work)
-        photo, scan = os.urandom(1_100_000), b"A secret scan."
-        with_photo, with_scan = attach(sara, photo), attach(sara, scan)
-        mailed = cluster.ctl("sara", "intake", "email", "-", text=EMAIL.decode())[0]["id"]
-        before = now()
+    admin, sara = start(cluster)
+    with_photo, with_scan = attach(sara, PHOTO), attach(sara, SCAN)
+    mailed = cluster.ctl("sara", "intake", "email", "-", text=EMAIL.decode())[0]["id"]
 
-        s3("PUT", "backups/taken/readme")
-        assert "holds other files" in set_bucket("s3://backups/taken") and "write s3://" in set_bucket("/tmp")
-        assert "refused the access key" in set_bucket(PLACE, secret="wrong") and sara.send("Storage/Stop", {})[0] == 403
-        cluster.ctl("admin", "storage", "set", PLACE, "--move-after", "1s")
-        admin("Directory/RotateTokenKey")
-        until("all has moved", lambda: admin("Storage/Status")["local_bytes"] == 0)
-        after, moved = now(), {key: s3("GET", f"backups/files/{key}") for key in keys("files")}
-        assert len(moved) == admin("Storage/Status")["objects"] == 4 and not any(b"secret" in content for content in moved.values())
-        assert (download(sara, with_photo), download(sara, with_scan)) == (photo, scan)
-        assert base64.b64decode(sara("Cases/GetOriginalEmail", case_id=mailed, entry=1)["content"]) == EMAIL
+    s3("PUT", "backups/taken/readme")
+    assert "holds other files" in str(set_bucket("s3://backups/taken")) and "write s3://" in str(set_bucket("/tmp"))
+    assert "refused the access key" in str(set_bucket(PLACE, secret="wrong")) and sara.send("Storage/Stop", {})[0] == 403
+    move(cluster, admin)
+    after, moved = now(), {key: s3("GET", f"backups/files/{key}") for key in keys("files")}
+    assert len(moved) == admin("Storage/Status")["objects"] == 4 and not any(b"secret" in content for content in moved.values())
+    assert (download(sara, with_photo), download(sara, with_scan)) == (PHOTO, SCAN)
+    assert base64.b64decode(sara("Cases/GetOriginalEmail", case_id=mailed, entry=1)["content"]) == EMAIL
 
-        # Another bucket must have every object.
-        largest = max(moved, key=lambda key: len(moved[key]))
-        assert "stop the move first" in set_bucket("s3://backups/new")
-        assert not cluster.ctl("admin", "storage", "stop")[0]["moving"]
-        for key in {*moved, "casecluster-files"} - {largest}:
-            s3("PUT", f"backups/new/{key}", s3("GET", f"backups/files/{key}"))
-        assert "lacks 1 of 4 objects" in set_bucket("s3://backups/new")
-        s3("PUT", f"backups/new/{largest}", moved[largest])
-        desk("/signin", token=admin.token)
-        form = {"location": "s3://backups/new", "endpoint": os.environ["AWS_ENDPOINT_URL"], "access-key": "test", "secret": "s3-sesame"}
-        page = desk("/settings/storage", **form)
-        assert "1.1 MB are in the bucket" in page and "Stop moving files" in page
-        audit = desk("/settings/audit")
-        assert "changed the object storage" in audit and "sesame" not in page + audit
+    # Another bucket must have every object.
+    largest = max(moved, key=lambda key: len(moved[key]))
+    assert "stop the move first" in str(set_bucket("s3://backups/new"))
+    assert not admin("Storage/Stop")["moving"]
+    for key in {*moved, "casecluster-files"} - {largest}:
+        s3("PUT", f"backups/new/{key}", s3("GET", f"backups/files/{key}"))
+    assert "lacks 1 of 4 objects" in str(set_bucket("s3://backups/new"))
+    s3("PUT", f"backups/new/{largest}", moved[largest][:-1])
+    desk("/signin", token=admin.token)
+    form = {"location": "s3://backups/new", "endpoint": os.environ["AWS_ENDPOINT_URL"], "access-key": "test", "secret": "s3-sesame"}
+    page, audit = desk("/settings/storage", **form), desk("/settings/audit")
+    assert "1.1 MB are in the bucket" in page and "Stop moving files" in page
+    assert "changed the object storage" in audit and "sesame" not in page + audit
 
-        s3("PUT", f"backups/new/{largest}", moved[largest][:-1])
-        await_backup(cluster, after)
-        cluster.refuses(f"the attachment scan.bin of case {with_photo} is damaged in the object storage", "admin", "backup", "verify")
-        s3("PUT", f"backups/new/{largest}", moved[largest])
-        # The backup may still name the erased object, which is no damage.
-        cluster.ctl("sara", "case", "erase", with_scan, "--text", "asked for")
-        until("the erased file's object is deleted", lambda: len(keys("new")) == 3)
-        assert cluster.ctl("admin", "backup", "verify")[0]["drill"]["objects"] == 3
-        await_backup(cluster, now())
+    until("the backup has the move", lambda: admin("Backups/Status")["restorable_until"] > after)
+    cluster.refuses(f"the attachment scan.bin of case {with_photo} is damaged in the object storage", "admin", "backup", "verify")
+    assert admin("Backups/Status")["drill"]["objects"] == 3 and keys("new") == moved.keys()
 
-        # Both restores repeat the erasure. The second names the first folder, and deletes nothing there until it is opened.
-        for node, cut in (2, before), (3, after):
-            restored_admin, restored = restore(cluster, node, cut)
-            assert download(restored, with_photo) == photo and download(restored, with_scan) is None
-        assert restored_admin("Storage/Status")["deletions_waiting"] == 1
+    server.kill()
+    assert download(sara, with_scan) is None and download(sara, attach(sara, b"New")) == b"New"
+    until("the problem is shown", lambda: has_problem(admin))
+    metrics = f"http://{cluster.address(1, OPERATIONS)}/metrics"
+    until("the metric shows it", lambda: b"object_storage_failing 1" in urllib.request.urlopen(metrics).read())
 
-        server.kill()
-        assert download(sara, with_photo) is None and download(sara, attach(sara, b"New")) == b"New"
-        until("the problem is shown", lambda: "object_storage" in problems())
-        metrics = f"http://{cluster.address(1, OPERATIONS)}/metrics"
-        until("the metric shows it", lambda: b"object_storage_failing 1" in urllib.request.urlopen(metrics).read())
-        server.start()
-        until("the problem is gone", lambda: download(sara, with_photo) == photo and "object_storage" not in problems())
 
-        assert keys("files") == moved.keys()
-        restored_admin("Backups/Open")
-        until("the opened cluster deletes the erased file's object", lambda: len(keys("files")) == 3)
+@pytest.mark.release(job="object-storage")
+def test_an_older_rescue_file_restores_and_only_an_opened_cluster_deletes(cluster, server):
+    admin, sara = start(cluster)
+    with_photo, with_scan = attach(sara, PHOTO), attach(sara, SCAN)
+    before = now()
+    move(cluster, admin)
+    admin("Directory/RotateTokenKey")
+    after, moved = now(), {key: s3("GET", f"backups/files/{key}") for key in keys("files")}
+    await_backup(cluster, after)
+
+    # The backup may still name the erased object, which is no damage.
+    cluster.ctl("sara", "case", "erase", with_scan, "--text", "asked for")
+    until("the erased file's object is deleted", lambda: len(keys("files")) == 2)
+    assert cluster.ctl("admin", "backup", "verify")[0]["drill"]["objects"] == 2
+    await_backup(cluster, now())
+
+    server.kill()
+    assert download(sara, with_photo) is None
+    until("the problem is shown", lambda: has_problem(admin))
+    cluster.refuses("the object storage could not be checked", "admin", "backup", "verify")
+    server.start()
+    until("the problem is gone", lambda: not has_problem(admin) and download(sara, with_photo) == PHOTO)
+
+    # Both restores repeat the erasure. The object is put back, to see when it is deleted.
+    [erased] = moved.keys() - keys("files")
+    s3("PUT", f"backups/files/{erased}", moved[erased])
+    cluster.stop(1)
+    for node, cut in (2, after), (3, before):
+        _, restored = restore(cluster, node, cut)
+        assert download(restored, with_photo) == PHOTO and download(restored, with_scan) is None
+    admin = Api(cluster, "data-2/admin", 2)
+    assert admin("Storage/Status")["deletions_waiting"] == 1 and keys("files") == moved.keys()
+    admin("Backups/Open")
+    until("the opened cluster deletes the object", lambda: keys("files") == moved.keys() - {erased})
 
 
 @pytest.mark.release(job="object-storage")
 @pytest.mark.timeout(4 * 3_600)
-def test_gigabytes_move_while_nodes_and_the_bucket_are_killed(cluster, monkeypatch):
+def test_gigabytes_move_while_nodes_and_the_bucket_are_killed(cluster, server):
     def retried(who, call):
         """Asks the running nodes in turn until one answers."""
         def attempt():
@@ -163,6 +193,7 @@ def test_gigabytes_move_while_nodes_and_the_bucket_are_killed(cluster, monkeypat
     def stop(node, how):
         with open(f"/proc/{cluster.processes[node].pid}/status") as lines:
             peaks.append(int(re.search(r"VmHWM:\s*(\d+)", lines.read())[1]) * 1_024)
+        print(f"node {node} has used {peaks[-1] / 1e6:.0f} MB at most since its start")
         cluster.stop(node, how)
 
     def check(when, who):
@@ -180,7 +211,7 @@ def test_gigabytes_move_while_nodes_and_the_bucket_are_killed(cluster, monkeypat
         sizes.append(draw.randint(1_000, draw.choice([100_000, 1_000_000, 8_000_000])))
     options = ["--shards", "4", *cluster.peers()]
     cluster.call_seconds = seconds
-    with S3Server(cluster, monkeypatch) as server, concurrent.futures.ThreadPoolExecutor(2) as pool:
+    with concurrent.futures.ThreadPoolExecutor(2) as pool:
         cluster.start(NODES, *options)
         cluster.add("sara", "--role", "supervisor")
         digests = dict(pool.map(add, sizes))
