@@ -10,7 +10,8 @@ public struct SearchRequest: Hashable, Sendable, CallMessage {
     /// that ends in `*`. `-word` leaves out the cases that have the word.
     /// The filters are `from:`, `queue:`, `tag:`, `status:`, `priority:`, `channel:`, `assignee:`,
     /// `after:`, `before:` and `on:` (the day of creation, as 2026-03-31, or 7d for a week ago), and
-    /// `KEY:` for a custom field. A value with spaces needs quotes.
+    /// `KEY:` for a custom field. A value with spaces needs quotes. Several queues, statuses,
+    /// priorities, channels or assignees are alternatives.
     public var query: String = ""
     /// The page size, from 1 to 100. The default is 20.
     public var pageSize: UInt32 = 0

@@ -1243,7 +1243,12 @@ package struct TextQuery: Hashable, Sendable, ProtoMessage {
     /// Terms that no text of the case may have. A shard leaves out only the cases that it can tell
     /// cheaply, so the caller checks `ShardReader.texts(of:)`.
     package var excluded: [SearchTerm]
-    package var isUnassigned: Bool
+    /// The statuses in which a case without an assignee matches. An alternative to `assignees`.
+    package var unassignedIn: [CaseStatus]
+    /// A case matches one value of each of these lists that is not empty.
+    package var assignees: [UserID]
+    package var queues: [QueueID]
+    package var channels: [CaseChannel]
 
     package init(
         filter: CaseQuery,
@@ -1257,7 +1262,10 @@ package struct TextQuery: Hashable, Sendable, ProtoMessage {
         limit: Int = 20,
         customerIdentities: [UserID] = [],
         excluded: [SearchTerm] = [],
-        isUnassigned: Bool = false
+        unassignedIn: [CaseStatus] = [],
+        assignees: [UserID] = [],
+        queues: [QueueID] = [],
+        channels: [CaseChannel] = []
     ) {
         self.filter = filter
         self.terms = terms
@@ -1270,11 +1278,17 @@ package struct TextQuery: Hashable, Sendable, ProtoMessage {
         self.limit = limit
         self.customerIdentities = customerIdentities
         self.excluded = excluded
-        self.isUnassigned = isUnassigned
+        self.unassignedIn = unassignedIn
+        self.assignees = assignees
+        self.queues = queues
+        self.channels = channels
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(12, self.isUnassigned)
+        writer.repeated(15, self.channels)
+        writer.repeated(14, self.queues)
+        writer.repeated(13, self.assignees)
+        writer.repeated(12, self.unassignedIn)
         writer.repeated(11, self.excluded)
         writer.repeated(10, self.customerIdentities)
         writer.plain(9, self.limit)
@@ -1300,7 +1314,10 @@ package struct TextQuery: Hashable, Sendable, ProtoMessage {
         self.limit = try reader.plain(9)
         self.customerIdentities = try reader.repeated(10)
         self.excluded = try reader.repeated(11)
-        self.isUnassigned = try reader.plain(12)
+        self.unassignedIn = try reader.repeated(12)
+        self.assignees = try reader.repeated(13)
+        self.queues = try reader.repeated(14)
+        self.channels = try reader.repeated(15)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
@@ -1315,7 +1332,10 @@ package struct TextQuery: Hashable, Sendable, ProtoMessage {
         guard left.limit == right.limit else { return false }
         guard left.customerIdentities == right.customerIdentities else { return false }
         guard left.excluded == right.excluded else { return false }
-        guard left.isUnassigned == right.isUnassigned else { return false }
+        guard left.unassignedIn == right.unassignedIn else { return false }
+        guard left.assignees == right.assignees else { return false }
+        guard left.queues == right.queues else { return false }
+        guard left.channels == right.channels else { return false }
         return true
     }
 }

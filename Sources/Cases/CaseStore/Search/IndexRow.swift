@@ -99,6 +99,10 @@ extension TextQuery {
             filter.priorities.contains(.normal) ? [] : filter.priorities.map(IndexLabel.priority),
             filter.channel.map { [.channel($0)] } ?? [],
         ]
+        groups += [queues.map(IndexLabel.queue), channels.map(IndexLabel.channel)]
+        if !unassignedIn.contains(.archived) {
+            groups.append(assignees.map(IndexLabel.assignee) + unassignedIn.map(IndexLabel.status))
+        }
         groups += tags.map { [.tag($0)] } + fields.map { [.field(key: $0.key)] }
         // As in `CaseSelection`, these must not exclude a case that `CaseMachine.maySee` allows.
         if let actor = filter.scope {

@@ -27,6 +27,11 @@ extension TextQuery {
         return first..<max(first, min(cursor ?? .max, createdBefore.map(row) ?? .max))
     }
 
+    private func admitsAssignee(of record: CaseRecord) -> Bool {
+        if assignees.isEmpty, unassignedIn.isEmpty { return true }
+        return record.assignee.map(assignees.contains) ?? unassignedIn.contains(record.status)
+    }
+
     /// Checks what the record tells, except for `filter` and `terms`.
     package func admits(_ record: CaseRecord) -> Bool {
         func same(_ one: String, _ other: String) -> Bool {
@@ -37,7 +42,8 @@ extension TextQuery {
         let heads = excluded.isEmpty ? [] : names + [SearchWords(record.title)]
         return rows(in: record.id.shard, below: nil).contains(record.id.indexRow)
             && Set(tags).allSatisfy { tag in record.tags.contains { same($0, tag) } }
-            && (!isUnassigned || record.assignee == nil)
+            && (queues.isEmpty || queues.contains(record.queue))
+            && (channels.isEmpty || channels.contains(record.channel)) && admitsAssignee(of: record)
             && (customerIdentities.contains(record.requester.identity)
                 || Set(customer).allSatisfy { names.contains(where: $0.occurs) })
             && !excluded.contains { heads.contains(where: $0.occurs) }

@@ -1392,7 +1392,8 @@ extension CaseClient {
         ///     that ends in `*`. `-word` leaves out the cases that have the word.
         ///     The filters are `from:`, `queue:`, `tag:`, `status:`, `priority:`, `channel:`, `assignee:`,
         ///     `after:`, `before:` and `on:` (the day of creation, as 2026-03-31, or 7d for a week ago), and
-        ///     `KEY:` for a custom field. A value with spaces needs quotes.
+        ///     `KEY:` for a custom field. A value with spaces needs quotes. Several queues, statuses,
+        ///     priorities, channels or assignees are alternatives.
         ///   - pageSize: The page size, from 1 to 100. The default is 20.
         ///   - pageToken: The token from the previous page of the same query.
         ///   - options: The deadline and token of this call.

@@ -47,6 +47,7 @@ struct SearchPlan {
     private(set) var suggestedFilters: [String] = []
     private(set) var unsupported: [String] = []
     private var hasPhrase = false
+    private var asksUnassigned = false
 
     private let caller: Actor
     private let state: SystemState
@@ -87,8 +88,9 @@ struct SearchPlan {
         query.terms += SearchTerm.terms(in: loose.joined(separator: " "), endsInPrefix: true)
         query.terms = Array(query.terms.prefix(TextQuery.termsMax))
         // The index finds the cases that wait for an assignee by their status.
-        if query.isUnassigned, query.filter.statuses.isEmpty {
-            query.filter.statuses = [.new, .escalated]
+        if asksUnassigned {
+            let statuses = query.filter.statuses
+            query.unassignedIn = statuses.isEmpty ? [.new, .escalated] : statuses
         }
     }
 
@@ -158,11 +160,15 @@ struct SearchPlan {
         }
     }
 
-    /// Returns false if the value is unknown. Several statuses or priorities are alternatives; of
-    /// several queues, channels or assignees the last counts.
+    /// Returns false if the value is unknown. Several statuses, priorities, queues, channels or
+    /// assignees are alternatives.
     private mutating func add(_ filter: Filter, _ value: String) -> Bool {
         func take<Value>(_ found: Value?, _ body: (Value) -> Void) -> Bool {
             found.map(body) != nil
+        }
+        func offer<Value: Equatable>(_ found: Value?, _ choices: inout [Value]) -> Bool {
+            if let found, !choices.contains(found) { choices.append(found) }
+            return found != nil
         }
         func labelled<Value: ProtoEnumeration>(_ word: (Language, Value) -> String) -> Value? {
             Self.find(value, in: Array(Value.allCases)) { one in
@@ -177,26 +183,22 @@ struct SearchPlan {
             let queue =
                 state.queue(QueueID(value))
                 ?? Self.find(value, in: state.queues) { [$0.id.rawValue, $0.title] }
-            return take(queue) { query.filter.queue = $0.id }
+            return offer(queue?.id, &query.queues)
         case .status:
             let status: CaseStatus? = labelled { $0.word(for: $1 as CaseStatus) }
-            return take(status ?? Self.otherStatuses[value.lowercased()]) {
-                query.filter.statuses.append($0)
-            }
+            return offer(status ?? Self.otherStatuses[value.lowercased()], &query.filter.statuses)
         case .priority:
             let priority: Priority? = labelled { $0.word(for: $1 as Priority) }
-            return take(priority) { query.filter.priorities.append($0) }
+            return offer(priority, &query.filter.priorities)
         case .channel:
             let channel: CaseChannel? = labelled { $0.word(for: $1 as CaseChannel) }
-            return take(channel ?? CaseChannel(label: value)) { query.filter.channel = $0 }
+            return offer(channel ?? CaseChannel(label: value), &query.channels)
         case .assignee:
-            let assignee = assignee(value)
+            if offer(assignee(value), &query.assignees) { return true }
             let isNone = Self.find(value, in: Language.all) { t in
                 [t("none", context: "search filter")]
             }
-            guard assignee != nil || isNone != nil else { return false }
-            (query.filter.assignee, query.isUnassigned) = (assignee, assignee == nil)
-            return true
+            return take(isNone) { _ in asksUnassigned = true }
         case .after, .before, .on:
             let zone = ZoneFiles.rules(named: state.settings.timeZone) ?? .utc
             // `7d` is the day a week ago, so the period of a saved view moves with the date.
