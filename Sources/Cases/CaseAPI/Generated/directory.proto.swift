@@ -162,6 +162,7 @@ public struct User: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var emailNotifications: Bool = false
         internal var language: String = ""
         internal var signature: String = ""
+        internal var singleSignOnLinked: Bool?
 
         internal init() {}
 
@@ -171,6 +172,7 @@ public struct User: Hashable, Sendable, CallMessage, CustomReflectable {
             writer.optional(232, self.brand)
             writer.plain(226, self.signature)
             writer.optional(80, self.setup)
+            writer.optional(60, self.singleSignOnLinked)
             writer.plain(52, self.sessionRenewedUntilMs)
             writer.plain(51, self.email)
             writer.plain(50, self.admin)
@@ -216,6 +218,7 @@ public struct User: Hashable, Sendable, CallMessage, CustomReflectable {
             self.admin = try reader.plain(50)
             self.email = try reader.plain(51)
             self.sessionRenewedUntilMs = try reader.plain(52)
+            self.singleSignOnLinked = try reader.optional(60)
             self.setup = try reader.optional(80)
             self.signature = try reader.plain(226)
             self.brand = try reader.optional(232)
@@ -369,6 +372,13 @@ public struct User: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.signature }
         _modify { Box.makeUnique(&box); yield &box.value.signature }
     }
+    /// True if the person is linked to an account at the identity provider, and otherwise null. Put
+    /// false to unlink them: the sessions that came by it end, and their next single sign-on links the
+    /// account that has their address. Any other value keeps the link.
+    public var singleSignOnLinked: Bool? {
+        get { box.value.singleSignOnLinked }
+        _modify { Box.makeUnique(&box); yield &box.value.singleSignOnLinked }
+    }
 
     public init(
     ) {
@@ -381,7 +391,7 @@ public struct User: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "role", 3: "display_name", 4: "teams", 5: "queues", 6: "emails", 7: "phones", 8: "presence", 9: "only_case", 10: "case_limit", 11: "skills", 12: "company", 232: "brand", 20: "draft_key", 21: "available", 22: "availability_set_by", 23: "availability_set_at", 24: "restore_stage", 30: "problems", 50: "admin", 51: "email", 52: "session_renewed_until", 80: "setup", 240: "email_notifications", 241: "language", 226: "signature"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "role", 3: "display_name", 4: "teams", 5: "queues", 6: "emails", 7: "phones", 8: "presence", 9: "only_case", 10: "case_limit", 11: "skills", 12: "company", 232: "brand", 20: "draft_key", 21: "available", 22: "availability_set_by", 23: "availability_set_at", 24: "restore_stage", 30: "problems", 50: "admin", 51: "email", 52: "session_renewed_until", 80: "setup", 240: "email_notifications", 241: "language", 226: "signature", 60: "single_sign_on_linked"] }
 }
 
 /// Has no fields.

@@ -20,7 +20,8 @@ extension SystemState {
         try entry.validate(in: self)
         let known = user(entry.id)
         // A new address may be another person's, so it ends the link to the identity provider.
-        let keepsLink = known?.email.hasSameBytes(as: entry.email) == true
+        let unlinks = entry.linkedAccount == UserRecord.unlinking
+        let keepsLink = !unlinks && known?.email.hasSameBytes(as: entry.email) == true
         entry.linkedAccount = keepsLink ? known?.linkedAccount ?? "" : ""
         try checkAdmission(for: entry, known: known, returns: returns)
         guard known != entry else { return entry.id.rawValue }
@@ -37,6 +38,9 @@ extension SystemState {
             endTokens(of: entry.id) {
                 $0.kind == .signIn || $0.kind == .session && actor != entry.id
             }
+        }
+        if unlinks {
+            endTokens(of: entry.id) { $0.isSingleSignOn && ($0.kind != .session || actor != entry.id) }
         }
         if known?.role == .supervisor, entry.role != .supervisor { dropSupervisor(entry.id) }
         noteAssignee(entry.id, was: known?.role.mayOwn ?? false, is: entry.role.mayOwn, index)

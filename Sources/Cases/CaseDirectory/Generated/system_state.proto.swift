@@ -1269,7 +1269,7 @@ package struct UserRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.signature }
     }
     /// The claim `sub` of the person's account at the identity provider, from their first single
-    /// sign-on. Empty before that. Ignored in a command.
+    /// sign-on. Empty before that. Ignored in a command, unless it is `UserRecord.unlinking`.
     package var linkedAccount: String {
         get { box.value.linkedAccount }
         _modify { Box.makeUnique(&box); yield &box.value.linkedAccount }

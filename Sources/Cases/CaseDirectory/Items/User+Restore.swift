@@ -9,6 +9,9 @@ extension UserRecord {
         entry.hasAdminPermission = isAdmin && later.isAdmin && entry.role.hasTeams
         // Either address may be the one that must get no sign-in link, so an admin decides.
         if TextKey(email) != TextKey(later.email) { entry.email = "" }
+        if !linkedAccount.isEmpty, !linkedAccount.hasSameBytes(as: later.linkedAccount) {
+            entry.linkedAccount = Self.unlinking
+        }
         entry.contacts = contacts.filter { later.contacts.contains($0) }
         if !entry.role.hasTeams { entry.teams = [] }
         if entry.role != .aiAgent { entry.queues = [] }

@@ -7,6 +7,8 @@ extension UserRecord: DirectoryItem {
         plural: "users",
         countMax: SystemLimits.usersMax
     )
+    /// The `linkedAccount` of a command that ends the link to the identity provider.
+    package static let unlinking = "\0"
     package var name: String { id.rawValue }
 
     package mutating func validate(in state: SystemState) throws(SystemRefusal) {

@@ -734,6 +734,7 @@ field User 51 email string nullable
 field User 240 email_notifications bool
 field User 241 language string nullable
 field User 226 signature string nullable
+field User 60 single_sign_on_linked bool optional nullable
 field PutUserRequest 1 idempotency_key string nullable
 field PutUserRequest 2 user User required
 field PutUserRequest 3 create_only bool

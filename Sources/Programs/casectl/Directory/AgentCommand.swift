@@ -124,6 +124,9 @@ private struct AgentOptions: EntryOptions {
     )
     var admin: Bool?
 
+    @Flag(help: "Forget their account at the identity provider, so that they can link a new one.")
+    var unlink = false
+
     func validate() throws {
         switch role {
         case .requester:
@@ -144,6 +147,7 @@ private struct AgentOptions: EntryOptions {
         if let email { entry.email = email }
         if !phone.isEmpty { entry.phones = phone.given }
         if let admin { entry.admin = admin }
+        if unlink { entry.singleSignOnLinked = false }
     }
 
     func complete(_ entry: inout User, _ client: CaseClient) async throws {

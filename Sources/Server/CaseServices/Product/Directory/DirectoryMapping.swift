@@ -8,6 +8,7 @@ extension User {
     /// whether they accept cases.
     init(_ entry: UserRecord, _ state: SystemState, _ presence: NodePresence) {
         self.init(entry)
+        if !entry.linkedAccount.isEmpty { singleSignOnLinked = true }
         guard state.agentInfo(entry.id) != nil else { return }
         self.presence = presence.presence(of: entry.id, state)
         guard let said = state.presenceRecord(of: entry.id) else { return }

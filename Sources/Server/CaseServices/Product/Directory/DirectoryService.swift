@@ -170,7 +170,9 @@ struct DirectoryService: Sendable {
         _ request: PutUserRequest,
         _ actor: Actor
     ) throws(WireError) -> SystemChange<DirectoryReceipt> {
-        let entry = try self.entry(for: try request.requiredItem())
+        let user = try request.requiredItem()
+        var entry = try self.entry(for: user)
+        if user.singleSignOnLinked == false { entry.linkedAccount = UserRecord.unlinking }
         // The command refuses everybody else, who must not learn which names exist.
         if context.isAdmin(actor) {
             try request.checkRename(to: entry, in: context.system.machine.state)
@@ -290,7 +292,7 @@ extension UserRecord {
     fileprivate var asColleague: UserRecord {
         var entry = self
         entry.contacts = []
-        entry.email = ""
+        (entry.email, entry.linkedAccount) = ("", "")
         entry.phones = []
         (entry.hasEmailNotifications, entry.language, entry.signature) = (false, "", "")
         return entry

@@ -19,6 +19,12 @@ extension PeoplePages {
         addStep(routes, "token") { calls, person, form in
             try await calls.newToken(for: person.name, lifetime: form["lifetime"])
         }
+        addStep(routes, "unlink") { calls, person, _ in
+            var person = person
+            person.singleSignOnLinked = false
+            try await calls.directory.put(person, options: calls.options)
+            return SettingsPage.success(calls.t("Unlinked. The next single sign-on links anew."))
+        }
         addStep(routes, "revoke") { calls, person, form in
             let id = form.given("id")
             for token in try await calls.tokens()
@@ -55,7 +61,8 @@ extension PeoplePages {
             }
             if let error { notice = SettingsPage.failure(calls.t.refusal(error)) }
             guard account.isProgram else {
-                let page = try await load(calls).page(of: account)
+                let pages = try await load(calls)
+                let page = pages.page(of: pages.staff.first { $0.name == account.name } ?? account)
                 return Response(page.html(notice: notice), after: error)
             }
             var programs = calls

@@ -108,6 +108,9 @@ extension AccountPages {
         if !user.email.isEmpty {
             buttons.insert(button(t("Resend invitation"), "invite"), at: 0)
         }
+        if user.singleSignOnLinked == true {
+            buttons.append(button(t("Unlink single sign-on"), "unlink"))
+        }
         if held.count > 1, user.name != session.me.name {
             buttons.append(button(t("Revoke all"), "revoke"))
         }

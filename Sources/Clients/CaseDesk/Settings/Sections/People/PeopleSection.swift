@@ -198,6 +198,8 @@ struct PeoplePages: AccountPages {
         case "email_notifications": t.markup("\(who) changed the email notifications of \(what).")
         case "teams": t.markup("\(who) changed the teams of \(what).")
         case "email": t.markup("\(who) changed the email address of \(what).")
+        case "linked_account" where said.change.fields[0].newValue.isEmpty:
+            t.markup("\(who) unlinked the single sign-on of \(what).")
         case "linked_account": t.markup("\(what) used single sign-on for the first time.")
         default: t.markup("\(who) changed the profile of \(what).")
         }
