@@ -203,6 +203,9 @@ package final class Features: Sendable {
         let mover = FileMover(accounts: accounts, metrics: metrics, log: log)
         jobs.append { await mover.run() }
 
+        let retention = ProfileRetention(context: context, log: log)
+        jobs.append { await retention.run() }
+
         let repairs = FileRepairs(context: context, metrics: metrics, log: log)
         let comparison = ReplicaComparison(files: repairs, log: log)
         comparison.register(in: &router)

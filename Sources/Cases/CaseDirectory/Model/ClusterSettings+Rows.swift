@@ -413,7 +413,7 @@ extension ClusterSettings {
             "erase-after",
             "whole years from 1y to 100y, or never",
             "never",
-            "Erases cases for good this long after they were closed. A new or shorter period first waits for \(SystemState.erasureDelayNights) archive runs.",
+            "Erases cases for good this long after they were closed, and equally old profiles without a case. A new or shorter period first waits for \(SystemState.erasureDelayNights) archive runs.",
             { $0.eraseAfterYears == 0 ? "never" : "\($0.eraseAfterYears)y" },
             { assign(years($1), to: &$0.eraseAfterYears) }
         ),

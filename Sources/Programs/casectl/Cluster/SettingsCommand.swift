@@ -52,7 +52,7 @@ struct SettingsCommand: AsyncParsableCommand {
             let value = value == "-" ? try Files.secret(in: "-") : value
             if name == "erase-after", !["never", ""].contains(value) {
                 try Terminal.confirm(
-                    "After seven nightly runs, every case closed more than \(value) ago will be erased for good."
+                    "After seven nightly runs, every case closed more than \(value) ago will be erased for good, as will equally old profiles without a case."
                 )
             }
             try await Session.run(global, key: keyOption.idempotencyKey) { session in

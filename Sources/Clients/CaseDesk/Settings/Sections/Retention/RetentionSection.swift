@@ -46,7 +46,7 @@ struct RetentionPages: SettingsFormPages {
                 t("Erase closed cases after"),
                 ErasureControl(),
                 hint: t(
-                    "Leave it empty to keep them. A new or shorter time first waits seven nights."
+                    "Leave it empty to keep them. A new or shorter time first waits seven nights. Customers without a case left are erased too."
                 )
             ),
         ]
