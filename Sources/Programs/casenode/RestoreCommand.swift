@@ -161,7 +161,7 @@ struct RestoreCommand: AsyncParsableCommand {
         if !report.limitedStaff.isEmpty {
             let names = report.limitedStaff.joined(separator: ", ")
             lines.append(
-                "Staff who later lost a role, the admin permission or their address don't get it back: \(names)."
+                "Staff who later lost a role, the admin permission, their address or their single sign-on link don't get it back: \(names)."
             )
         }
         if !readOnly { lines += ["Missing: all changes since then."] + report.advice }

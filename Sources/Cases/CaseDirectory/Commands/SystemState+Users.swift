@@ -40,7 +40,9 @@ extension SystemState {
             }
         }
         if unlinks {
-            endTokens(of: entry.id) { $0.isSingleSignOn && ($0.kind != .session || actor != entry.id) }
+            endTokens(of: entry.id) {
+                $0.isSingleSignOn && ($0.kind != .session || actor != entry.id)
+            }
         }
         if known?.role == .supervisor, entry.role != .supervisor { dropSupervisor(entry.id) }
         noteAssignee(entry.id, was: known?.role.mayOwn ?? false, is: entry.role.mayOwn, index)

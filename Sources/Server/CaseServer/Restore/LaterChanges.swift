@@ -136,7 +136,7 @@ struct LaterChanges {
     }
 
     /// Returns the staff and programs that were removed later, and the new entries of those that
-    /// lost a role, the admin permission or their address.
+    /// lost a role, the admin permission, their address or their link to the identity provider.
     func staffChanges(
         in restored: SystemState
     ) -> (removed: [UserID], limited: [UserRecord]) {

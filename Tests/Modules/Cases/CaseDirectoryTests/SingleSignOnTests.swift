@@ -38,6 +38,14 @@ import Testing
         ProviderAccount(issuer: "i", clientID: "desk", subject: subject, email: email)
     }
 
+    @Test mutating func aRestoreRepeatsAnUnlinking() throws {
+        cluster.must(.signInByProvider(account("1"), token("a", .signIn)))
+        let linked = try #require(cluster.state.user(ann.id))
+        #expect(linked.limited(by: linked) == linked)
+        cluster.must(.putUser(linked.limited(by: ann)))
+        #expect(cluster.state.user(ann.id)?.linkedAccount == "")
+    }
+
     @Test mutating func aLinkOutlastsEditsButNotANewAddressOrProvider() throws {
         cluster.must(.signInByProvider(account("1"), token("a", .signIn)))
         (ann.title, ann.linkedAccount) = ("Ann", "2")

@@ -37,7 +37,10 @@ struct ProfileRetention: Sendable {
                 for shard in context.shards.indices { try await sweep(shard) }
                 done = number
             } catch {
-                log.notice("old profiles were not erased; retrying", metadata: ["reason": "\(error)"])
+                log.notice(
+                    "old profiles were not erased; retrying",
+                    metadata: ["reason": "\(error)"]
+                )
             }
         }
     }
@@ -58,7 +61,8 @@ struct ProfileRetention: Sendable {
 
     /// True if the customer has no case, not even in the Trash, is no user in the directory, and has
     /// no change since `cutoff`. A merge leaves several profiles, which all count.
-    private func isAbandoned(_ profile: ProfileRecord, since cutoff: Timestamp) async throws -> Bool {
+    private func isAbandoned(_ profile: ProfileRecord, since cutoff: Timestamp) async throws -> Bool
+    {
         let related = try await context.profiles(of: profile.identities)
         var cases = CaseQuery(scope: nil, limit: 1)
         cases.statuses = CaseStatus.allCases
