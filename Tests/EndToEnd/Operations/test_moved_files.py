@@ -1,0 +1,126 @@
+"""Uses attachments and original emails that have moved to a real S3 server, also while it hangs."""
+import base64
+import contextlib
+import os
+import signal
+import sqlite3
+
+import pytest
+from test_object_storage import PLACE, attach, download, keys
+
+from bucket import S3Server, s3
+from cluster import NODES, until
+from crm import Api
+from mailsystem import letter
+
+
+@pytest.mark.release(job="object-storage")
+@pytest.mark.timeout(900)
+def test_every_reader_finds_a_moved_file_and_a_hanging_bucket_holds_up_nothing_else(cluster, monkeypatch, relay):
+    def receive(mail):
+        return cluster.ctl("sara", "intake", "email", "-", text=mail.as_string())[0]["id"]
+
+    def await_objects(count):
+        def is_settled():
+            status = admin("Storage/Status")
+            return (status["local_bytes"], status["deletions_waiting"], len(keys("files"))) == (0, 0, count)
+        until(f"the bucket has {count} objects", is_settled)
+
+    def original(case, entry):
+        return base64.b64decode(sara("Cases/GetOriginalEmail", case_id=case, entry=entry)["content"])
+
+    def send_photo_again(key):
+        token = sara("Cases/UploadAttachment", create_key=key, file_name="photo.bin", content=base64.b64encode(photo).decode())["token"]
+        return sara.create(idempotency_key=key, attachments=[token])
+
+    def sent(name):
+        return [mail for to, mail in relay.mails if to == name]
+
+    with S3Server(cluster, monkeypatch) as server:
+        cluster.start(NODES, "--shards", "1", *cluster.peers())
+        cluster.add("sara", "--role", "supervisor")
+        admin, sara = Api(cluster, "admin"), Api(cluster, "sara", 2)
+        cluster.ctl("admin", "queue", "set", "default", "--address", "help@example.com")
+        admin("Cluster/SetSetting", name="email-relay", value=relay.url)
+        scan, photo = os.urandom(200_000), os.urandom(2_500_000)
+        first = letter("Lamp", "It is dark.")
+        first["X-Shop"] = "north"
+        second = letter("Re: Lamp, password hunter2", "And the fridge.", answers=first)
+        second.add_attachment(scan, "application", "octet-stream", filename="scan.bin")
+        lamp, with_photo = receive(first), attach(sara, photo)
+        assert receive(second) == lamp
+        entry = next(item["number"] for item in sara("Cases/ListEntries", case_id=lamp)["entries"] if item["attachments"])
+        raw = original(lamp, entry)
+        cluster.ctl("admin", "storage", "set", PLACE, "--move-after", "1s")
+        await_objects(6)
+        for node in NODES:
+            until("the file shrinks", lambda: sum(path.stat().st_size for path in cluster.work.glob(f"data-{node}/store/shard-????.sqlite*")) < 750_000)
+
+        assert len(cluster.ctl("sara", "trigger", "test", "--header", "X-Shop: north")) == 1
+        cluster.export("sara")
+        assert {scan, photo} <= {path.read_bytes() for path in (cluster.work / "export").rglob("*") if path.is_file()}
+        # The same bytes need no second object.
+        before = keys("files")
+        twin = send_photo_again("twin")
+        await_objects(6)
+        assert keys("files") == before
+
+        server.process.send_signal(signal.SIGSTOP)
+        # This file is erased while its upload hangs.
+        doomed = attach(sara, b"Erase me.")
+        until("its name is reserved", lambda: cluster.row_counts(1, "garbage") == [1])
+        cluster.ctl("sara", "case", "erase", doomed, "--text", "asked for")
+        server.process.send_signal(signal.SIGCONT)
+        until("the upload is deleted", lambda: cluster.row_counts(1, "garbage") == [0])
+
+        server.process.send_signal(signal.SIGSTOP)
+        cluster.ctl("sara", "case", "forward", lamp, "--to", "maker@kund.example", "--entry", str(entry), "--text", "Known?")
+        cluster.ctl("sara", "case", "forward", lamp, "--to", "shop@kund.example", "--entry", "1", "--text", "Known?")
+        until("the email without a file is sent", lambda: sent("shop"))
+        until("the other one waits", lambda: "object storage" in str(sara("Cases/ListOutbox")))
+        assert sara.send("Cases/PreviewRedaction", {"case_id": lamp, "words": ["hunter2"]})[0] == 503
+        cluster.ctl("sara", "case", "split", lamp, "--entry", str(entry))
+        cluster.ctl("sara", "case", "erase", twin, "--text", "asked for")
+        assert not sent("maker")
+        server.process.send_signal(signal.SIGCONT)
+        until("the waiting email is sent", lambda: sent("maker"), 300)
+        assert [part.get_content() for part in sent("maker")[0].iter_attachments()] == [scan]
+        assert keys("files") == before and download(sara, with_photo) == photo
+
+        # Only the original has the word. The case that was split off keeps the same object.
+        fridge = sara("Cases/Get", case_id=lamp)["links"][0]["id"]
+        assert sara("Cases/PreviewRedaction", case_id=lamp, words=["hunter2"])["originals"] == 1
+        cluster.ctl("sara", "case", "redact", lamp, "--words", "-", text="hunter2")
+        assert sara.send("Cases/GetOriginalEmail", {"case_id": lamp, "entry": entry})[0] == 404 and original(fridge, 1) == raw
+        cluster.ctl("sara", "case", "erase", fridge, "--text", "asked for")
+        await_objects(5)
+        cluster.ctl("sara", "case", "erase", lamp, "--text", "asked for")
+        await_objects(3)
+
+        s3("DELETE", f"backups/files/{min(keys('files'))}")
+        assert download(sara, with_photo) is None
+        send_photo_again("healer")
+        await_objects(3)
+        assert download(sara, with_photo) == photo
+        cluster.ctl("admin", "cluster", "verify")
+
+
+@pytest.mark.release(job="object-storage")
+def test_an_upload_that_no_command_has_recorded_is_deleted_after_an_hour(cluster, monkeypatch):
+    with S3Server(cluster, monkeypatch) as server:
+        cluster.start([1], "--shards", "1")
+        cluster.add("sara", "--role", "supervisor")
+        cluster.ctl("admin", "storage", "set", PLACE, "--move-after", "1s")
+        server.process.send_signal(signal.SIGSTOP)
+        case = attach(Api(cluster, "sara"), b"A scan.")
+        name, = until("its name is reserved", lambda: [row[0].hex() for file in cluster.files(1) for row in file.execute("SELECT name FROM garbage")])
+        cluster.stop(1, signal.SIGKILL)
+        server.process.send_signal(signal.SIGCONT)
+        s3("PUT", f"backups/files/0/{name}", b"The server may have dropped the killed node's request.")
+        assert keys("files") == {f"0/{name}"}
+        # S3 refuses a client whose clock is an hour ahead, so the reservation's time moves instead.
+        with contextlib.closing(sqlite3.connect(next(cluster.work.glob("data-1/store/shard-????.sqlite")), isolation_level=None)) as file:
+            file.execute("UPDATE garbage SET due = due - 3595000")
+        cluster.start([1])
+        until("only the second upload is left", lambda: cluster.row_counts(1, "objects") == [1] and cluster.row_counts(1, "garbage") == [0])
+        assert len(keys("files")) == 1 and keys("files") != {f"0/{name}"} and download(Api(cluster, "sara"), case) == b"A scan."
