@@ -269,9 +269,12 @@ package struct Restorer: Sendable {
             var (index, bytes) = ((machine as any MachineFile).applied.index, 0)
             while let entries = try next(index) {
                 _ = try machine.apply(entries)
+                if machine.isCommitWanted { try machine.commit() }
+                // A move of files is a small entry that rewrites many pages.
+                let isUrgent = machine.urgentIndex > index
                 index = entries.last?.index ?? index
                 bytes += entries.reduce(0) { $0 + $1.payload.count }
-                guard bytes >= BackupLimits.segmentBytes || machine.isCommitWanted else { continue }
+                guard bytes >= BackupLimits.segmentBytes || isUrgent else { continue }
                 bytes = 0
                 try machine.commit()
                 _ = try machine.checkpoint()
