@@ -51,7 +51,7 @@ import Testing
             query.limit = 10
             let listed = try reader.list(query).records
             let raws = try (1...100 as ClosedRange<UInt64>).map { number throws(StoreError) in
-                try reader.raw(of: id, entry: number, includeStaff: false) ?? []
+                try reader.original(of: id, entry: number, includeStaff: false).bytes ?? []
             }
             let text = raws.map { String(decoding: $0, as: UTF8.self) }.joined()
             return "\(entries) \(listed) \(text)"

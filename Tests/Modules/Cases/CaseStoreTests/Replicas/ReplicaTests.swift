@@ -80,7 +80,8 @@ import Testing
                 #expect(found == record, "SIM_SEED=\(seed) \(record.id)")
                 let entries = try reader.entries(of: record.id, limit: 1_000, includeStaff: true)
                 let raws = try entries.map { entry throws(StoreError) in
-                    try reader.raw(of: record.id, entry: entry.number, includeStaff: true) ?? []
+                    try reader.original(of: record.id, entry: entry.number, includeStaff: true)
+                        .bytes ?? []
                 }
                 let events = naive.events[record.id] ?? []
                 #expect(raws == events.map(\.raw), "SIM_SEED=\(seed) \(record.id)")

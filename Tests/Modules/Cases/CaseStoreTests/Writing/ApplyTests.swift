@@ -26,7 +26,7 @@ import Testing
             (
                 try reader.entries(of: made.id, limit: 100, includeStaff: true),
                 try reader.entries(of: made.id, limit: 100, includeStaff: false),
-                try reader.raw(of: made.id, entry: 1, includeStaff: false)
+                try reader.original(of: made.id, entry: 1, includeStaff: false).bytes
             )
         }
         #expect(all.map(\.number) == Array(1...UInt64(all.count)))

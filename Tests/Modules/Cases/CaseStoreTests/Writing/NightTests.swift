@@ -150,7 +150,10 @@ import Testing
         }
         #expect(counts == [0, 1])
         try fixture.store.read { reader throws(StoreError) in
-            #expect(try reader.raw(of: id, entry: 1, includeStaff: false) == Array("raw mail".utf8))
+            #expect(
+                try reader.original(of: id, entry: 1, includeStaff: false).bytes
+                    == Array("raw mail".utf8)
+            )
             let shown = try reader.entries(of: id, limit: 100, includeStaff: false)
             #expect(!shown.contains { if case .noteAdded = $0.event { true } else { false } })
             let page = try reader.entries(of: id, after: 1, limit: 2, includeStaff: true)
