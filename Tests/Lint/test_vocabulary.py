@@ -30,7 +30,7 @@ TYPED = {
     r"casectl case (comment|take|survey|spam|tag|untag|raw|take-back|transfer-queue|transfer-agent|wait-external)(?![\w-])": "the action's word",
     r"casectl (intake (mail|refused)|cluster nights|customer find|chat begin|article change)\b": "the name in casectl's help",
     r"(?<![\w-])--(owner|maximum|service-level|automatic|colour)(?![\w=-])": "--assignee, --case-limit, --sla-target, --ai-approved, --color",
-    r"(?<![\w-])(desk-address|mail-(relay|rate|domains|forms|return-tags)|first-answer|next-answer)(?![\w-])": "public-url, email-..., first-response, next-response",
+    r"(?<![\w-])(desk-address|mail-(relay|rate|domains|forms|return-tags)|first-answer|next-answer)(?![\w-])": "the name in casectl settings list",
     r"\b(schedule[-_]reply|(send|cancel)[-_]scheduled[-_]reply|unfit-change)\b": "send_later, send_now, cancel_send, invalid-change",
     r"casecluster_(mails?|night)_": "email, archive_run",
     r"\b(Cases/(History|GetRaw|Upload|GetFile|Mails|RetryMails|Look)|Customers/(Change|Find)|Directory/(Board|Changes|Here))\b": "the name in its .proto",
