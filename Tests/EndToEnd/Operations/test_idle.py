@@ -3,6 +3,7 @@ import pathlib
 import time
 
 import pytest
+
 from cluster import NODES, until
 
 CORE_PERCENT_MAX, DAILY_MB_MAX = 1.5, 50
