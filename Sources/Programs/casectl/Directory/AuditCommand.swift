@@ -78,7 +78,8 @@ struct AuditCommand: AsyncParsableCommand {
 
 extension AuditEvent {
     fileprivate var title: String {
-        let isCustomers = name.isEmpty && subject != "settings"
+        // The log omits customers' names. Other subjects, such as the backup, have none.
+        let isCustomers = name.isEmpty && ["user", "token", "blocked-sender"].contains(subject)
         let what = isCustomers ? "a customer's \(subject)" : "\(subject) \(name)"
         return removed ? "\(what), removed" : what
     }
