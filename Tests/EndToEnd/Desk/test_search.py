@@ -78,3 +78,35 @@ def a_search_goes_on(node, eva):
     eva.page.route(address, end_early)
     eva.page.goto(address)
     expect(eva.page.locator("#cases li a")).to_have_count(LAMPS)
+
+
+def test_filters_are_alternatives_and_find_a_follow_up_by_the_closed_cases_values(node, samples):
+    sam = node.issue("sam")
+    node.api("Directory/PutField", field={"name": "plan"})
+
+    def mail(headers, sender="kim"):
+        text = f"From: {sender}@kund.example\nTo: support@example.com\nSubject: Zeppelin\n{headers}\n\nA zeppelin.\n"
+        return node.ctl("intake", "email", "-", token=sam, given=text)[0]["id"]
+
+    def found(query):
+        hits = {hit["case"]["id"] for hit in node.api("Cases/Search", sam, query=f"zeppelin {query}")["hits"]}
+        assert hits == {case["id"] for case in node.api("Cases/List", sam, query=f"zeppelin {query}")["cases"]}
+        return hits
+
+    cases = {}
+    for name, token, options in (("north", sam, {"assign_to_me": True}), ("south", node.issue("eva"), {"assign_to_me": True}), ("west", sam, {})):
+        node.api("Directory/PutQueue", queue={"name": name, "team": "support"})
+        cases[name] = node.api("Cases/Create", token, requester={"name": "Ann"}, message="A zeppelin.", queue=name, **options)["id"]
+    north, south, west = cases.values()
+    old = mail("Message-ID: <1@kund.example>\nCc: bo@kund.example")
+    assert found("queue:north queue:south") == found("assignee:me assignee:eva") == {north, south}
+    assert found("assignee:none assignee:eva") == {south, west, old} and found("assignee:none") == {west, old}
+    assert found("channel:email channel:chat") == {old} and found("queue:north queue:west assignee:me") == {north}
+
+    for words in ("add-tag", old, "vip"), ("add-tag", old, "automatic"), ("update", old, "--field", "plan=Pro"), ("close", old, "--text", "Done."):
+        node.ctl("case", *words, token=sam)
+    node.api("Directory/RemoveField", name="plan")
+    node.api("Directory/PutField", field={"name": "plan", "kind": "number"})
+    others, follow_up = (mail(f"Message-ID: <{name}@kund.example>\nIn-Reply-To: <1@kund.example>", name) for name in ("bo", "kim"))
+    values = [(case["tags"], case["fields"]) for case in (node.api("Cases/Get", sam, case_id=id) for id in (others, follow_up))]
+    assert values == [([], {}), (["vip"], {"plan": "Pro"})] and follow_up != old

@@ -171,7 +171,18 @@ def test_an_answer_works_once_and_only_in_its_browser(site):
 def test_the_directory_decides_who_gets_in(site):
     node, provider = site
     invite(node.api, "nils")
-    signed_in(site, "nils")
+    nils, mia = signed_in(site, "nils"), signed_in(site, "mia")
+    for account, unlink in {"by-casectl": lambda: node.ctl("agent", "set", "nils", "--unlink"),
+                            "by-desk": lambda: mia.visit("/people/unlink", {"name": "nils"})}.items():
+        node.ctl("agent", "set", "nils", "--display-name", account)
+        provider.person, provider.claims = "nils", {"sub": account}
+        assert Visitor(node.address).is_refused("/signin/sso", "linked to another account")
+        mia.visit("/settings/people?name=nils")
+        assert "Unlink single sign-on" in mia.text and nils.visit("/desk/mine") == "/desk/mine"
+        unlink()
+        assert nils.visit("/desk/mine").startswith("/signin")
+        nils = signed_in(site, "nils")
+    assert "Unlinked." in mia.text and "Unlink single sign-on" not in mia.text
     provider.claims = {"sub": "a-new-account"}
     assert Visitor(node.address).is_refused("/signin/sso", "linked to another account")
     for address in ("away@example.com", "nils@example.com"):

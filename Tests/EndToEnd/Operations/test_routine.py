@@ -4,6 +4,7 @@ import re
 import signal
 
 from cluster import NODES, ROOT, until
+from crm import Api
 from rig import MONITORING
 
 
@@ -43,13 +44,24 @@ def test_only_closed_cases_are_erased_after_the_retention_period(rig):
     rig.found()
     old, live = rig.create(), rig.create()
     rig.case("close", old, "--text", "done")
+    rig.add("stina", "--email", "stina@kund.example")
+    rig.ctl("admin", "requester", "add", "rut", "--email", "rut@kund.example")
+    sara = Api(rig, "sara")
+    names = ("gone", "ended", "live", "second", "trashed", "changed", "stina", "rut")
+    profiles = {name: sara("Customers/Update", customer=f"{name}@kund.example", add_note="Calls early.")["id"] for name in names}
+    sara("Customers/Update", customer=profiles["second"], add_identities=["other@kund.example"])
+    cases = {name: sara.create(requester={"email": f"{name}@kund.example"}) for name in ("ended", "live", "other", "trashed")}
+    rig.case("close", cases["ended"], "--text", "done")
     rig.refuses("whole years", "admin", "settings", "set", "erase-after", "7d")
     rig.set("erase-after", "1y")
-    rig.set("archive-time", "every 1s")
     for node in list(rig.processes):
         rig.stop(node, signal.SIGKILL)
     rig.restart(*NODES, under=rig.shifted(367))
     young = rig.create()
+    rig.case("delete", cases["trashed"], "--text", "A mistake.")
+    sara = Api(rig, "sara")
+    sara("Customers/Update", customer=profiles["changed"], company="Lamps")
+    rig.set("archive-time", "every 1s")
     rig.case("close", young, "--text", "done")
     until("the old case is erased", lambda: rig.case("show", old)["status"] == "deleted")
     assert rig.ctl("admin", "cluster", "archive-runs")[0]["number"] > 7
@@ -57,3 +69,14 @@ def test_only_closed_cases_are_erased_after_the_retention_period(rig):
     assert "retention period" in history and "It is dark" not in history, history
     assert rig.case("verify", old)["valid"]
     assert [rig.case("show", id)["status"] for id in (young, live)] == ["archived", "new"]
+
+    def erased():
+        return {name for name, id in profiles.items() if sara.send("Customers/Get", {"customer": id})[0] == 404}
+
+    def last_run():
+        return rig.ctl("admin", "cluster", "archive-runs")[0]["number"]
+
+    until("the profiles without a case are erased", lambda: erased() >= {"gone", "ended"})
+    seen = last_run()
+    until("a further run has ended", lambda: last_run() > seen + 1)
+    assert erased() == {"gone", "ended"}
