@@ -30,9 +30,9 @@ struct ProfileRetention: Sendable {
         let alarm = JobAlarm()
         var done: UInt64?
         while await context.wait(for: alarm, after: Self.roundPause) {
-            guard cutoff != nil, state.activeArchiveRun == nil,
-                let number = state.lastArchiveRun?.number, number != done
-            else { continue }
+            // This number changes when a run ends, even if the next one begins at once.
+            let number = state.activeArchiveRun?.number ?? state.nextNightNumber
+            guard cutoff != nil, number != done else { continue }
             do {
                 for shard in context.shards.indices { try await sweep(shard) }
                 done = number
