@@ -41,7 +41,7 @@ FUSE, ARTICLE, PERSON = "My lamp is dark and the fuse has blown", "Change a fuse
 QUESTION, ANSWER, SOLUTION, CALL_NOTE = "Which socket has it?", "It is an E27.", "Please change the bulb.", "We spoke."
 TRIGGERS = {"created": "A trigger saw the case.", "customer-replied": "A trigger saw the answer."}
 LOGS = ROOT / ".build/test-logs"
-BROKEN = (OSError, http.client.HTTPException)
+BROKEN, BUSY = (OSError, http.client.HTTPException), (429, 503, 504)
 
 
 class Centre:
@@ -65,7 +65,7 @@ class Centre:
         """Returns the response and its body."""
         def attempt():
             with contextlib.suppress(*BROKEN), self.open(path, body, headers) as response:
-                if response.status not in (503, 504):
+                if response.status not in BUSY:
                     return response, response.read()
             self.counts["repeated requests"] += 1
         began = time.monotonic()
@@ -85,7 +85,7 @@ class Centre:
         while not self.is_closed.is_set():
             path, headers = ask()
             with contextlib.suppress(*BROKEN), self.open(path, None, headers) as stream:
-                assert stream.status in (200, 503, 504), (path, stream.status)
+                assert stream.status in (200, *BUSY), (path, stream.status)
                 if stream.status == 200:
                     yield None
                     fields = collections.defaultdict(str)
@@ -145,6 +145,7 @@ class Customer:
     def __init__(self, centre, number):
         self.centre, self.number, self.name, self.draw = centre, number, f"kund{number}", random.Random(f"{SEED} {number}")
         self.case, self.texts, self.emails, self.file, self.call_events = None, [], [], None, []
+        self.proxied = {"X-Forwarded-For": f"198.18.{number >> 8 & 255}.{number & 255}"}  # Visitors who share an address share its limits.
 
     def think(self):
         time.sleep(self.draw.uniform(*THINK_SECONDS))
@@ -181,7 +182,7 @@ class Customer:
         self.go_on_by_email(first)
 
     def form(self):
-        self.centre.form("/form/shop", statuses=(303,), email=f"{self.name}@kund.example", message=(first := f"Lamp {self.number} hums."))
+        self.centre.form("/form/shop", self.proxied, (303,), email=f"{self.name}@kund.example", message=(first := f"Lamp {self.number} hums."))
         self.go_on_by_email(first)
 
     def chat(self):
@@ -203,8 +204,8 @@ class Customer:
                         self.texts.append(found)
                         return found
 
-        begun = json.loads(self.centre.form("/chat/shop/begin", key=secrets.token_hex(16), text=FUSE, name=self.name)[1])
-        self.case, self.texts, token, lines = begun["case"], [FUSE], {"Authorization": f"Bearer {begun['token']}"}, []
+        begun = json.loads(self.centre.form("/chat/shop/begin", self.proxied, key=secrets.token_hex(16), text=FUSE, name=self.name)[1])
+        self.case, self.texts, token, lines = begun["case"], [FUSE], self.proxied | {"Authorization": f"Bearer {begun['token']}"}, []
         with contextlib.closing(self.centre.events(lambda: (f"/chat/shop/events?after={lines[-1]['number'] if lines else 0}", token))) as stream:
             if hear(ARTICLE, QUESTION) == ARTICLE:  # An AI agent that is late leaves the chat to people.
                 self.centre.counts["chats that the AI agent answered"] += 1
@@ -216,7 +217,8 @@ class Customer:
                 say(f"Let me look, step {number}.")
             say(ANSWER)
             hear(SOLUTION)
-        assert len([line for line in lines if line["mine"]]) == len(set(self.texts) - {ARTICLE, QUESTION, SOLUTION}), lines
+        assert [line["text"] for line in lines if line["mine"]] == [words for words in self.texts if words not in (ARTICLE, QUESTION, SOLUTION)], lines
+        self.texts.sort(key=lambda words: [words in line["text"] for line in lines].index(True))  # Two people may write at once.
 
     def phone(self):
         def report(event, **fields):
@@ -244,7 +246,7 @@ class Customer:
         files = [urllib.parse.urlsplit(file["url"]).path for entry in entries for file in entry["attachments"]]
         digests = [hashlib.sha256(self.centre.request(path, None, self.centre.bearer("sara"))[1]).hexdigest() for path in files]
         assert digests == [self.file] * bool(self.file), self.case
-        self.centre.counts["attachments read back"] += len(files)
+        self.centre.counts.update({"attachments read back": len(files), f"cases that are {case['status']}": 1})
         mails = self.centre.post.mails(self.name)
         for words in self.emails:  # SMTP can't tell a killed sender that its email was taken, so that one may come again.
             ids = [mail["Message-ID"] for mail in mails if text(mail).lstrip().startswith(words)]
@@ -257,9 +259,9 @@ def switch_everything_on(centre, backup):
     """Returns the webhook's receiver."""
     rig, receiver, most = centre.rig, Receiver(centre.rig), 1_000_000
     receiver.keep = lambda event: (event["data"]["case_id"], event["data"]["version"], event["id"])
-    for name, value in {"private-webhooks": "on", "public-url": "https://help.example.com", "send-acknowledgement": "on", "reopen-window": "1m",
-                        "archive-time": "every 5m", "sla-targets": "first_response 1h, resolution 8h",
-                        "acknowledgements": most, "visitor-cases": most, "widget-cases": most}.items():
+    for name, value in {"private-webhooks": "on", "public-url": "https://help.example.com", "send-acknowledgement": "on", "reopen-window": "20s",
+                        "archive-time": "every 30s", "sla-targets": "first_response 1h, resolution 8h",
+                        "acknowledgements": most, "trusted-proxies": "127.0.0.1", "widget-cases": most}.items():
         centre.call("admin", "Cluster/SetSetting", name=name, value=str(value))
     rig.ctl("admin", "mailbox", "add", "help@example.com", *SERVERS, "--password-file", "-", text=PASSWORD)
     rig.ctl("admin", "widget", "add", "shop")
@@ -362,7 +364,8 @@ def test_nothing_is_lost_and_nothing_leaks_while_nodes_are_killed(post, rig, mon
         centre.counts["objects in the bucket"] = centre.call("admin", "Storage/Status")["objects"]
         with concurrent.futures.ThreadPoolExecutor(4) as pool:
             versions = dict(zip((customer.case for customer in customers), pool.map(Customer.account, customers)))
-        assert len(versions) == len(customers) == len(rig.ctl("sara", "case", "list", "--all")), "each customer has one case"
+        cases = sum(sum(group["cases_by_status"]) for group in centre.call("admin", "Cluster/Status")["groups"])
+        assert len(versions) == len(customers) == cases, "each customer has one case"
         assert centre.counts["chats that the AI agent answered"] > centre.counts["customers by chat"] / 2
 
         changes = {(case, version + 1) for case, last in versions.items() for version in range(last)}
