@@ -366,7 +366,6 @@ def test_nothing_is_lost_and_nothing_leaks_while_nodes_are_killed(post, rig, mon
             versions = dict(zip((customer.case for customer in customers), pool.map(Customer.account, customers)))
         cases = sum(sum(group["cases_by_status"]) for group in centre.call("admin", "Cluster/Status")["groups"])
         assert len(versions) == len(customers) == cases, "each customer has one case"
-        assert centre.counts["chats that the AI agent answered"] > centre.counts["customers by chat"] / 2
 
         changes = {(case, version + 1) for case, last in versions.items() for version in range(last)}
         until("the webhook has every change", lambda: changes <= {event[:2] for event in receiver.events}, PATIENCE)
@@ -383,6 +382,7 @@ def test_nothing_is_lost_and_nothing_leaks_while_nodes_are_killed(post, rig, mon
         assert rig.ctl("admin", "backup", "verify")[0]["drill"]["cases"] == len(customers)
         rig.ctl("admin", "cluster", "verify")
         print(f"node 1 at rest, as (MB, descriptors, threads): {at_rest} before, {sizes(rig)} after")
+        assert centre.counts["chats that the AI agent answered"] > centre.counts["customers by chat"] / 2
         if MINUTES >= LEVEL_MINUTES_MIN:
             assert memory[-1] <= memory[2] * GROWTH_MAX and max(samples)[0] <= MEGABYTES_MAX
             assert descriptors[-1] <= descriptors[2] + SPARE_DESCRIPTORS and threads[-1] <= threads[2] * GROWTH_MAX
