@@ -19,6 +19,7 @@ import secrets
 import shutil
 import signal
 import statistics
+import subprocess
 import threading
 import time
 import urllib.parse
@@ -333,6 +334,10 @@ def be_busy(centre):
                 raise_failures()
             is_over.set()
             until("all conversations end", lambda: raise_failures() or all(future.done() for future in conversations), 3 * PATIENCE)
+        except AssertionError:
+            for words in ("cluster status", "case list", "email list"):  # The nodes' logs don't say where a case is stuck.
+                subprocess.run(centre.rig.command("sara", *words.split()), cwd=centre.rig.work)
+            raise
         finally:
             is_over.set()
             centre.is_closed.set()
