@@ -8,7 +8,7 @@ import Testing
 
 /// Goal: an object may be deleted only if nothing needs it, and none is ever forgotten.
 @Suite(.short) struct ObjectTests {
-    private static let scan = [UInt8](repeating: 7, count: CaseLimits.chunkBytes)
+    private static let scan = [UInt8](repeating: 7, count: 100_000)
     private static let file = SHA256Digest(hashing: scan)
     private let chunk = FilePart.chunk(file: file, number: 0)
     private let fixture: ShardFixture
@@ -19,10 +19,12 @@ import Testing
         fixture = try ShardFixture()
         id = try fixture.succeed(People.kim, newCase()).id
         try put()
-        let scan = CaseModel.Attachment(fileName: "scan", size: 1 << 20, sha256: Self.file)
+        let scan = CaseModel.Attachment(fileName: "scan", size: 100_000, sha256: Self.file)
         let mail = Interaction(channel: .email, attachments: [scan], raw: [1, 2])
         let message = CaseMessage(text: "Mine too.", interaction: mail, from: "ben@example.net")
-        try fixture.succeed(People.mail, .reply(message), on: id)
+        var reply = command(People.mail, .reply(message), on: id)
+        reply.attachments = [scan]
+        try fixture.apply(.onCase(reply, fixture.log.scope(reply, key: "mail")))
     }
 
     private func put() throws {
@@ -32,7 +34,7 @@ import Testing
     private func object(_ name: UInt8, of part: FilePart? = nil) throws -> StoredObject {
         try fixture.apply(.reserveObjects([[name]]))
         guard let part, case .original(_, let digest) = part else {
-            return StoredObject(part: chunk, name: [name], digest: Self.file, size: 1 << 20)
+            return StoredObject(part: chunk, name: [name], digest: Self.file, size: 100_000)
         }
         return StoredObject(part: part, name: [name], digest: digest, size: 2)
     }
@@ -56,7 +58,7 @@ import Testing
         let (first, before) = (try object(1), try size())
         try move(first)
         #expect(try content() == .moved(first))
-        #expect(try before - size() > 1_000_000)
+        #expect(try before - size() > 90_000)
     }
 
     @Test func aCaseThatIsSplitOffKeepsTheObjectsUntilItsOwnErasure() throws {
@@ -98,7 +100,7 @@ import Testing
     @Test func anImageKeepsItsBytesInTheShard() throws {
         try move(object(1))
         try put()
-        try fixture.apply(.addImage(Self.file, size: 1 << 20))
+        try fixture.apply(.addImage(Self.file, size: 100_000))
         try fixture.apply(.moveFiles([object(2)], lost: [[1]]))
         try erase(id)
         #expect(try content() == .intact(Self.scan))
