@@ -20,10 +20,12 @@ import Testing
     init() throws { temporary = try TemporaryDirectory() }
 
     private func open() throws -> (log: ReplicationLog, recovered: RecoveredLog) {
-        try ReplicationLog.open(
+        var configuration = LogConfiguration.small(segmentBytes: 64 << 10)
+        configuration.retainedBytesMax = 15 * configuration.segmentBytes
+        return try ReplicationLog.open(
             directory: temporary.path + "/log",
             fileSystem: FaultyFileSystem(faults),
-            configuration: .small(segmentBytes: 64 << 10),
+            configuration: configuration,
             identity: Self.identity
         )
     }
