@@ -18,7 +18,7 @@ package struct DriverLimits: Sendable {
     /// The maximum bytes of checkpointed entries that stay in memory for a lagging member. If it
     /// needs more, they are evicted, and read from the durable log.
     package var cachedBytesMax = 16 << 20
-    /// The same while a snapshot is being created or sent. It is higher, so that an erasure, which
+    /// The same while a snapshot is being created, sent or caught up from. It is higher, so that an erasure, which
     /// empties the durable log, does not make a long transfer useless.
     package var cachedForSnapshotBytesMax = 64 << 20
     /// A follower that is catching up stops acknowledging while its store lacks this many bytes of

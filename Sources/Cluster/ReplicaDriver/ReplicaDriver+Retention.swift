@@ -7,6 +7,9 @@ struct Retention {
     static let updateTicks: UInt64 = 40
     /// The approximate memory that an entry takes besides its payload.
     static let entryOverheadBytes = 64
+    /// A snapshot's receiver keeps the larger cache until it makes no progress for this many ticks
+    /// (one minute in production), or needs only entries that are also on disk.
+    static let snapshotGraceTicks: UInt64 = 2_400
 
     /// Some member needs the entries after this index. Followers learn it from heartbeats and keep
     /// those entries too, because any of them may lead when the member returns.
@@ -16,6 +19,8 @@ struct Retention {
     var assumed: [NodeID: LogIndex] = [:]
     /// The durable log has given up the entries through this index, needed or not.
     var released = LogIndex.zero
+    /// The tick at which the larger cache for a snapshot's receiver ends.
+    var snapshotGraceEnd: UInt64 = 0
     /// The members for which entries are being read from the durable log.
     var loading: Set<NodeID> = []
     /// The commit index in the last append that this replica received.
@@ -45,8 +50,13 @@ extension ReplicaDriver {
         if let (shipped, bytesMax) = unshipped, shipped < safe {
             end = min(safe, max(shipped, self.index(before: safe, bytesMax: bytesMax)))
         }
+        let before = raft.storage.base.index
         raft.storage.compact(through: min(end, retention.neededAfter))
-        let hasCopy = copies.isBeingMade || !copies.made.isEmpty
+        let isInGrace = ticks < retention.snapshotGraceEnd
+        if isInGrace, before < min(raft.storage.base.index, retention.released) {
+            retention.snapshotGraceEnd = ticks + Retention.snapshotGraceTicks
+        }
+        let hasCopy = copies.isBeingMade || !copies.made.isEmpty || isInGrace
         let bytesMax = hasCopy ? limits.cachedForSnapshotBytesMax : limits.cachedBytesMax
         // A part of the needed entries is not worth its memory, so all of them stay or none.
         if max(raft.storage.memoryBase.index, self.index(before: end, bytesMax: bytesMax))

@@ -12,11 +12,16 @@ struct SnapshotCopies {
     /// The existing snapshots, oldest first. The Raft core sends the newest one to followers.
     var made: [Copy] = []
 
+    /// A copy is deleted after this many failed transfers, and the group waits for as many retry
+    /// delays. Otherwise a receiver with a full disk would keep the node's other groups from sending.
+    static let failuresMax = 5
+
     struct Copy {
         let id: SnapshotID
         /// The number of transfers in flight.
         var sends = 0
         var ticksUnused = 0
+        var failures = 0
         /// True if the core no longer needs this snapshot.
         var isStale = false
     }
@@ -81,6 +86,7 @@ extension ReplicaDriver {
     package mutating func snapshotSent(_ id: SnapshotID, to node: NodeID, arrived: Bool) {
         raft.step(.reportSnapshot(node, arrived: arrived))
         if !arrived { retention.assumed[node]? = .zero }
+        if arrived { retention.snapshotGraceEnd = ticks + Retention.snapshotGraceTicks }
         copies.refusals.removeAll { $0.node == node }
         if !arrived { copies.refusals.append((node, limits.snapshotRetryTicks)) }
         guard let slot = copies.made.firstIndex(where: { $0.id == id }) else { return }
@@ -88,6 +94,11 @@ extension ReplicaDriver {
         copies.made[slot].ticksUnused = 0
         // Free the disk space, and let the node's other groups create their snapshots.
         if arrived, copies.refusals.isEmpty { copies.made[slot].isStale = true }
+        if !arrived { copies.made[slot].failures += 1 }
+        if copies.made[slot].failures >= SnapshotCopies.failuresMax {
+            copies.made[slot].isStale = true
+            copies.pauseTicks = SnapshotCopies.failuresMax * limits.snapshotRetryTicks
+        }
         assert(copies.made[slot].sends >= 0, "each send is answered once")
         dropStaleCopies()
     }

@@ -5,7 +5,7 @@ import signal
 
 import pytest
 
-from cluster import NODES, OPERATIONS, until
+from cluster import CASENODE, NODES, OPERATIONS, until
 from rig import get
 
 MB = 1 << 20
@@ -42,7 +42,7 @@ class Desk:
 
 
 def test_restarted_nodes_serve_missed_entries_from_disk(cluster):
-    desk = Desk(cluster, 1)
+    desk = Desk(cluster, 1, "--retained-log-bytes", str(8 * MB))  # The photo fits on disk, and not in the shard's share of memory.
     cluster.stop(3)
     desk.attach(6 * MB)
     desk.restart_others()
@@ -78,3 +78,18 @@ def test_a_node_beyond_the_budget_holds_no_log_and_gets_snapshots(cluster):
         assert desk.metric("casecluster_log_bytes", 1) <= 128 * MB
     assert desk.await_return() > 0
     until("the copies are deleted", lambda: not list(cluster.work.glob("data-*/store/*.outgoing-*")))
+
+
+@pytest.mark.release(job="absence")
+def test_a_receiver_that_refuses_snapshots_does_not_keep_the_same_copies_for_ever(cluster):
+    desk = Desk(cluster, 1, "--retained-log-bytes", "65536")
+    cluster.stop(3)
+    for _ in range(3):
+        desk.attach(4 * MB)
+    # Files above 8 MiB fail at the receiver. Its log's segments exist already, and are written only at their start.
+    cluster.start([3], *desk.options, *cluster.peers(), program=["sh", "-c", 'trap "" XFSZ; ulimit -f 16384; exec "$@"', "-", *CASENODE])
+    copies = set()
+    until("a copy is replaced", lambda: copies.update(path.name for path in cluster.work.glob("data-*/store/*.outgoing-*.sqlite")) or len(copies) > 1, 120)
+    assert desk.metric("casecluster_snapshots_installed_total", 3) == 0
+    cluster.stop(3)
+    assert desk.await_return() > 0

@@ -39,6 +39,9 @@ package struct ReplicaRecovery: Sendable {
     /// A group with a larger log starts with its applied entries evicted, so that a long absence of
     /// a follower costs no memory.
     private let loadedBytesMax: UInt64
+    /// Nothing is evicted while the whole log is within this multiple of `loadedBytesMax` (160 MiB).
+    /// That covers the backup's backlog, which must be in memory to outlast an erasure.
+    private static let wholeLogFactor: UInt64 = 40
 
     package init(
         node: NodeID,
@@ -139,7 +142,11 @@ package struct ReplicaRecovery: Sendable {
     ) throws -> MemoryLog {
         let group = found.group
         let evicted = try log.withLog { [loadedBytesMax] log in
-            log.entryBytes(group) > loadedBytesMax ? log.termEnds(group, through: applied) : []
+            let total = log.groupIDs.reduce(0) { $0 + log.entryBytes($1) }
+            let isLarge =
+                log.entryBytes(group) > loadedBytesMax
+                && total > Self.wholeLogFactor * loadedBytesMax
+            return isLarge ? log.termEnds(group, through: applied) : []
         }
         var memory = MemoryLog(base: found.base, evicted: evicted, configuration: configuration)
         var next = memory.lastIndex.next

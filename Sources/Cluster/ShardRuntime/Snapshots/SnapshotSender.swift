@@ -18,6 +18,10 @@ package final class SnapshotSender: Sendable {
         var counter: UInt64 = 0
     }
 
+    /// The receiver's check may first wait for other shards' copies, and its disk may be slow.
+    private static let checkSecondsMin: Int64 = 600
+    private static let checkBytesPerSecondMin: UInt64 = 2 << 20
+
     private let handshake: PeerHandshake
     private let tls: TLSContext
     private let group: any EventLoopGroup
@@ -157,9 +161,11 @@ package final class SnapshotSender: Sendable {
             call.cancel()
             throw error
         }
-        // The receiver now checks the file, which takes as long as the shard is large. Keepalive
-        // pings end the call if the receiver dies.
+        // The receiver now checks the file and reports no progress, so it gets time by the file's size.
         stall.stop()
+        let seconds = Self.checkSecondsMin + Int64(file.size / Self.checkBytesPerSecondMin)
+        let timeout = group.any().scheduleTask(in: .seconds(seconds)) { call.cancel() }
+        defer { timeout.cancel() }
         for try await _ in call.messages { return }
         throw RPCStatus(.internalError, "the receiver did not say whether it took the snapshot")
     }
