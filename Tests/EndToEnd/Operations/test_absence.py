@@ -4,7 +4,6 @@ import re
 import signal
 
 import pytest
-
 from cluster import CASENODE, NODES, OPERATIONS, until
 from rig import get
 

@@ -40,7 +40,7 @@ package struct ReplicaRecovery: Sendable {
     /// a follower costs no memory.
     private let loadedBytesMax: UInt64
     /// Nothing is evicted while the whole log is within this multiple of `loadedBytesMax` (160 MiB).
-    /// That covers the backup's backlog, which must be in memory to outlast an erasure.
+    /// Entries that the backup has not shipped outlast an erasure only in memory.
     private static let wholeLogFactor: UInt64 = 40
 
     package init(
