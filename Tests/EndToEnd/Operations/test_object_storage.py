@@ -160,17 +160,31 @@ def test_an_older_rescue_file_restores_and_only_an_opened_cluster_deletes(cluste
     server.start()
     until("the problem is gone", lambda: not has_problem(admin) and download(sara, with_photo) == PHOTO)
 
-    # Both restores repeat the erasure. The object is put back, to see when it is deleted.
+    # The restores must follow a change of bucket. The erased object is copied too, to see when it is deleted.
     [erased] = moved.keys() - keys("files")
-    s3("PUT", f"backups/files/{erased}", moved[erased])
+    admin("Storage/Stop")
+    for key, content in (moved | {"casecluster-files": s3("GET", "backups/files/casecluster-files")}).items():
+        s3("PUT", f"backups/new/{key}", content)
+        s3("DELETE", f"backups/files/{key}")
+    cluster.ctl("admin", "storage", "set", "s3://backups/new")
+    await_backup(cluster, now())
     cluster.stop(1)
-    for node, cut in (2, after), (3, before):
-        _, restored = restore(cluster, node, cut)
-        assert download(restored, with_photo) == PHOTO and download(restored, with_scan) is None
-    admin = Api(cluster, "data-2/admin", 2)
-    assert admin("Storage/Status")["deletions_waiting"] == 1 and keys("files") == moved.keys()
+
+    admin, sara = restore(cluster, 2, after)
+    assert download(sara, with_photo) == PHOTO and download(sara, with_scan) is None
+    assert admin("Storage/Status")["deletions_waiting"] == 1 and keys("new") == moved.keys()
     admin("Backups/Open")
-    until("the opened cluster deletes the object", lambda: keys("files") == moved.keys() - {erased})
+    until("the opened cluster deletes the object", lambda: keys("new") == moved.keys() - {erased})
+    cluster.stop(2)
+
+    # A file that moves again takes its former objects, so an erasure reaches them.
+    admin, sara = restore(cluster, 3, before)
+    assert download(sara, with_photo) == PHOTO and download(sara, with_scan) is None
+    admin("Backups/Open")
+    until("all has moved again", lambda: admin("Storage/Status")["local_bytes"] == 0)
+    assert download(sara, with_photo) == PHOTO and keys("new") == moved.keys() - {erased}
+    cluster.ctl("sara-3", "case", "erase", with_photo, "--text", "asked for", nodes=[3])
+    until("the bucket is empty", lambda: not keys("new"))
 
 
 @pytest.mark.release(job="object-storage")
@@ -246,7 +260,7 @@ def test_gigabytes_move_while_nodes_and_the_bucket_are_killed(cluster, server):
             shutil.rmtree(cluster.work / f"data-{node}")
         for node, when, cut in (4, "before", before), (5, "after", after):
             admin, _ = restore(cluster, node, cut)
-            assert admin("Storage/Status")["moved_bytes"] == (sum(sizes) if when == "after" else 0)
+            assert admin("Storage/Status")["local_bytes"] == (sum(sizes) if when == "before" else 0)
             check(f"restored to {when} the move", f"sara-{node}")
             stop(node, signal.SIGKILL)
             shutil.rmtree(cluster.work / f"data-{node}")

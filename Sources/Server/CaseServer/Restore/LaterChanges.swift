@@ -16,6 +16,8 @@ struct LaterChanges {
     private(set) var claims: [GroupID: [(digest: [UInt8], caseID: CaseID)]] = [:]
     /// The erasures of the backup's lists, and those that the latest state shows.
     private(set) var erasures = ErasedCases()
+    /// The objects in the bucket that the latest state names.
+    private(set) var objects: [GroupID: [StoredObject]] = [:]
     /// The highest case number in the latest state.
     private(set) var lastNumber = CaseNumber.zero
     private(set) var damage: [String] = []
@@ -57,6 +59,14 @@ struct LaterChanges {
                 lastNumber = max(lastNumber, store.state.lastNumber)
                 claims[group] = try store.read { reader throws(StoreError) in
                     try reader.claims(since: restorer.time)
+                }
+                objects[group] = try store.read { reader throws(StoreError) in
+                    var (all, page) = ([StoredObject](), try reader.objects(after: []))
+                    while let last = page.last {
+                        all += page
+                        page = try reader.objects(after: last.name)
+                    }
+                    return all
                 }
                 if !trustsLists { try addErasures(of: store, since: restorer.time) }
                 try store.close()
@@ -120,6 +130,10 @@ struct LaterChanges {
             let wasRemoved = newest?.generation != old.generation
             if wasRemoved { commands.append(.remove(.widget, old.name)) }
             if wasRemoved || widget != old { commands.append(.put(widget)) }
+        }
+        // The objects are in the latest bucket. An earlier one, or its credentials, may be gone.
+        if let storage = later.storage, storage != restored.storage {
+            commands += [.stopStorage, .putStorage(storage)]
         }
         // An identity provider that was given up later must sign nobody in.
         if let old = restored.identityProvider?.definition,

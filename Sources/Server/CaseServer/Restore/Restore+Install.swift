@@ -256,6 +256,7 @@ extension Restore {
             default: throw refusal
             }
         }
+        try store.adopt(outcome.later.objects[group] ?? [])
         try store.close(
             lastNight: system.lastArchiveRun?.number ?? 0,
             directoryVersion: system.directoryVersion
