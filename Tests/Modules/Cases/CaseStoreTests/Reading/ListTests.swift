@@ -248,7 +248,9 @@ import Testing
                 let page = try store.read { reader throws(StoreError) in
                     try reader.dispatch(from: place)
                 }
-                #expect(page == view.page(from: place, limit: 500))
+                var naive = view.page(from: place, limit: 500)
+                naive.dueAt = log.naive.timers.map(\.at).min()
+                #expect(page == naive)
                 for item in page.cases { found[item.id] = item }
                 place = page.next
                 if page.isLast { break }
