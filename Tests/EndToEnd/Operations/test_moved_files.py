@@ -2,8 +2,13 @@
 import base64
 import contextlib
 import os
+import select
 import signal
+import socket
+import socketserver
 import sqlite3
+import threading
+import time
 
 import pytest
 from test_object_storage import PLACE, attach, download, keys
@@ -78,7 +83,7 @@ def test_every_reader_finds_a_moved_file_and_a_hanging_bucket_holds_up_nothing_e
         cluster.ctl("sara", "case", "forward", lamp, "--to", "shop@kund.example", "--entry", "1", "--text", "Known?")
         until("the email without a file is sent", lambda: sent("shop"))
         until("the other one waits", lambda: "object storage" in str(sara("Cases/ListOutbox")))
-        assert sara.send("Cases/PreviewRedaction", {"case_id": lamp, "words": ["hunter2"]})[0] == 503
+        assert sara("Cases/PreviewRedaction", case_id=lamp, words=["hunter2"])["originals"] == 2
         cluster.ctl("sara", "case", "split", lamp, "--entry", str(entry))
         cluster.ctl("sara", "case", "erase", twin, "--text", "asked for")
         assert not sent("maker")
@@ -124,3 +129,59 @@ def test_an_upload_that_no_command_has_recorded_is_deleted_after_an_hour(cluster
         cluster.start([1])
         until("only the second upload is left", lambda: cluster.row_counts(1, "objects") == [1] and cluster.row_counts(1, "garbage") == [0])
         assert len(keys("files")) == 1 and keys("files") != {f"0/{name}"} and download(Api(cluster, "sara"), case) == b"A scan."
+
+
+class Proxy(socketserver.ThreadingTCPServer):
+    """Stands before the bucket. It delays each GET by `delay` seconds, and refuses each PUT while `is_full`."""
+    daemon_threads, delay, is_full = True, 0, False
+
+    class Session(socketserver.BaseRequestHandler):
+        def handle(self):
+            with contextlib.suppress(OSError), socket.create_connection(self.server.bucket) as bucket:
+                while data := (source := select.select([self.request, bucket], [], [])[0][0]).recv(1 << 16):
+                    if data.startswith(b"PUT /") and self.server.is_full:
+                        return self.request.sendall(b"HTTP/1.1 403 -\r\nContent-Length: 0\r\nConnection: close\r\n\r\n")
+                    if data.startswith(b"GET /"):
+                        time.sleep(self.server.delay)
+                    (self.request if source is bucket else bucket).sendall(data)
+
+    def __init__(self):
+        super().__init__(("127.0.0.1", 0), self.Session)
+        self.bucket = "127.0.0.1", int(os.environ["AWS_ENDPOINT_URL"].rpartition(":")[2])
+        threading.Thread(target=self.serve_forever, daemon=True).start()
+
+
+@pytest.mark.release(job="object-storage")
+def test_a_slow_bucket_still_sends_a_full_one_still_deletes_and_a_lost_object_stops_no_export(cluster, monkeypatch, relay):
+    with S3Server(cluster, monkeypatch):
+        proxy, photo = Proxy(), os.urandom(2_200_000)
+        cluster.start([1], "--shards", "2")
+        cluster.add("sara", "--role", "supervisor")
+        admin, sara = Api(cluster, "admin"), Api(cluster, "sara")
+        cluster.ctl("admin", "queue", "set", "default", "--address", "help@example.com")
+        admin("Cluster/SetSetting", name="email-relay", value=relay.url)
+        cluster.ctl("admin", "storage", "set", PLACE, "--move-after", "1s", "--endpoint", f"http://127.0.0.1:{proxy.server_address[1]}")
+        with_photo = attach(sara, photo)
+        until("the photo has moved", lambda: admin("Storage/Status")["objects"] == 3)
+        photos = keys("files")
+        cases = [attach(sara, bytes([number])) for number in range(10)]
+        until("all has moved", lambda: admin("Storage/Status")["objects"] == 13)
+        assert {key[0] for key in keys("files") - photos} == {"0", "1"}
+
+        # Three chunks take longer than an attempt to send may wait.
+        proxy.delay = 3
+        cluster.ctl("sara", "case", "forward", with_photo, "--to", "maker@kund.example", "--entry", "1", "--text", "Known?")
+        mail, = until("the email is sent", lambda: [mail for to, mail in relay.mails if to == "maker"])
+        assert [part.get_content() for part in mail.iter_attachments()] == [photo]
+
+        proxy.delay, proxy.is_full = 0, True
+        for number in range(10, 20):
+            attach(sara, bytes([number]))
+        until("the first shard has failed to move", lambda: cluster.row_counts(1, "garbage")[0] and admin("Storage/Status")["problem"])
+        for case in cases:
+            cluster.ctl("sara", "case", "erase", case, "--text", "asked for")
+        until("the objects are deleted", lambda: keys("files") == photos)
+
+        for key in photos:
+            s3("DELETE", f"backups/files/{key}")
+        assert with_photo in str(sara("Customers/Export", customer="ann@kund.example", page_size=50))

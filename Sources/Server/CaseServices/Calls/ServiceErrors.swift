@@ -48,6 +48,8 @@ extension WireError {
 
     var isFileDamaged: Bool { detail.kind == ErrorKind.attachmentDamaged.rawValue }
 
+    var isBucketUnavailable: Bool { detail.kind == ErrorKind.bucketUnavailable.rawValue }
+
     static let objectLost = WireError(
         code: Code.dataLoss,
         kind: .attachmentDamaged,

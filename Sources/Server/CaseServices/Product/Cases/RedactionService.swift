@@ -204,12 +204,20 @@ extension FindWords: ShardQuery {
         of shard: GroupRoute<ShardMachine>,
         _ context: ServiceContext
     ) async throws {
+        var isDown = false
         for moved in answer.moved {
-            let raw = try await context.content(of: moved.object, in: shard)
-            let hasWords = try await context.readers.runIfActive {
-                WordFinder(words)?.isIn(raw: raw, isEmail: moved.isEmail) == true
+            // An original that can't be read counts as a match, so that the words go in any case.
+            do {
+                if !isDown {
+                    let raw = try await context.content(of: moved.object, in: shard)
+                    let hasWords = try await context.readers.runIfActive {
+                        WordFinder(words)?.isIn(raw: raw, isEmail: moved.isEmail) == true
+                    }
+                    guard hasWords else { continue }
+                }
+            } catch let error as WireError where error.isFileDamaged || error.isBucketUnavailable {
+                isDown = error.isBucketUnavailable
             }
-            guard hasWords else { continue }
             answer.entries.append(moved.places)
             answer.originals += 1
         }

@@ -162,8 +162,8 @@ struct ExportService: Sendable {
                 do {
                     part.content = try await reply.part(cases.handler(GetAttachment.self), request)
                         .content
-                } catch let status as RPCStatus where status.code == .notFound {
-                    // The cluster has only the name, as of a file that was too large to keep.
+                } catch let status as RPCStatus where [.notFound, .dataLoss].contains(status.code) {
+                    // The cluster has only the name, as of a file that was too large to keep, or is lost.
                     guard walk.cursor.chunk == 0 else { throw status }
                     break
                 }

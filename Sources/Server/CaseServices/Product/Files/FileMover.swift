@@ -35,6 +35,8 @@ final class FileMover: ShardListener {
     private let log: RateLimitedLogger
     private let alarm = JobAlarm()
     private let damaged = Mutex<[FilePart: Timestamp]>([:])
+    /// While true, a batch has one part, so that retries reserve few names.
+    private let hasMoveFailed = Atomic(false)
     private let movedBytes = Counter(
         "casecluster_files_moved_bytes_total",
         "Bytes of attachments and original emails that this node has moved to the object storage."
@@ -78,19 +80,29 @@ final class FileMover: ShardListener {
     }
 
     /// Does one batch for each shard. Returns the time of the next round, which is zero after
-    /// progress. Throws the bucket's errors.
+    /// progress. Throws the bucket's first error, after the other steps have had their turn: a full
+    /// bucket still deletes.
     private func round() async throws -> Timestamp? {
-        var times: [Timestamp?] = []
+        var (times, failure): ([Timestamp?], (any Error)?) = ([], nil)
+        var mayMove = true
         // Until it is opened, a restored cluster shares the bucket with the one that it was made from.
         for shard in context.shards where shard.isLeader && !state.isClosed {
-            do {
-                times.append(try await deleteGarbage(of: shard))
-                times.append(try await moveFiles(of: shard))
-            } catch is WireError {
-                // The shard is busy or has another leader. The next round reads what is left to do.
-                times.append(context.clock.now())
+            for isMove in [false, true] where mayMove || !isMove {
+                do {
+                    times.append(try await isMove ? moveFiles(of: shard) : deleteGarbage(of: shard))
+                } catch is WireError {
+                    // The shard is busy or has another leader. The next round reads what is left to do.
+                    times.append(context.clock.now())
+                } catch {
+                    if isMove { mayMove = false }
+                    failure = failure ?? error
+                    // A dead bucket ends the round, or each shard would wait for its timeouts.
+                    try await bucket.probe()
+                }
             }
         }
+        hasMoveFailed.store(!mayMove, ordering: .relaxed)
+        if let failure { throw failure }
         return times.compactMap(\.self).min()
     }
 
@@ -99,11 +111,17 @@ final class FileMover: ShardListener {
             (try $0.garbage(limit: Self.batchMax), try $0.firstReservationEnd())
         }
         guard !names.isEmpty || end ?? .distantFuture <= context.clock.now() else { return end }
-        let results = await each(names) { [bucket] name in
+        // The order changes, so that an object that can't be deleted does not block the others.
+        let results = await each(names.shuffled()) { [bucket] name in
             try await bucket.request { try $0.remove(StoredObject.path(of: name, in: shard.shard)) }
+            return name
         }
-        for result in results { try result.get() }
-        _ = try await context.propose(.forgetObjects(names), to: shard).refusalAsError.get()
+        var deleted: [[UInt8]] = []
+        for case .success(let name) in results { deleted.append(name) }
+        if !deleted.isEmpty || end ?? .distantFuture <= context.clock.now() {
+            _ = try await context.propose(.forgetObjects(deleted), to: shard).refusalAsError.get()
+        }
+        for result in results { _ = try result.get() }
         return names.isEmpty ? end : .zero
     }
 
@@ -114,9 +132,10 @@ final class FileMover: ShardListener {
             parts = parts.filter { $0.value > now }
             return parts
         }
+        let limit = hasMoveFailed.load(ordering: .relaxed) ? 1 : Self.batchMax
         let parts = try await context.read(shard) {
-            try $0.movableParts(limit: Self.batchMax + skipped.count)
-        }.filter { skipped[$0.part] == nil }.prefix(Self.batchMax)
+            try $0.movableParts(limit: limit + skipped.count)
+        }.filter { skipped[$0.part] == nil }.prefix(limit)
         // No file that arrives later is due before `now + age`, so a new one needs no alarm.
         let due = (parts.first?.storedAt ?? now) + age
         guard due <= now else { return due }

@@ -30,6 +30,9 @@ final class EmailSender: ShardListener, MailTransport {
     /// The total size of the attachments being sent, in bytes. Sending an email needs about four
     /// times the size of its attachments in memory.
     private let fileBytesInFlight = Atomic<UInt64>(0)
+    /// Attachments that were read too late for their attempt, and wait for the next one.
+    private let lateFiles = Mutex<[[Attachment]: [MailFile]]>([:])
+    private static let lateFilesLifetime = Duration.seconds(30)
     private let mails = LabeledCounter<Outcome>(
         "casecluster_emails_total",
         "Emails to customers that this node gave to the relay: accepted, rejected for good, or postponed.",
@@ -169,9 +172,7 @@ final class EmailSender: ShardListener, MailTransport {
                 // A node that is down may have a good copy.
                 let pause = Self.pause(after: attempt)
                 outcome = .postponed("one of its attachments is damaged", pause: pause)
-            } catch let error as WireError
-                where error.detail.kind == ErrorKind.bucketUnavailable.rawValue
-            {
+            } catch let error as WireError where error.isBucketUnavailable {
                 let pause = Self.pause(after: attempt)
                 outcome = .postponed("the object storage does not respond", pause: pause)
             } catch {
@@ -241,8 +242,11 @@ final class EmailSender: ShardListener, MailTransport {
         guard bytes == 0 || others == 0 || others + bytes <= CaseLimits.fileBytesMax else {
             return (.postponed("other large emails are being sent", pause: .seconds(2)), false)
         }
-        for part in parts {
-            mail.files += try await context.contents(
+        let attachments = parts.flatMap(\.attachments)
+        let kept = lateFiles.withLock { $0.removeValue(forKey: attachments) }
+        var files = kept ?? []
+        for part in parts where kept == nil {
+            files += try await context.contents(
                 part.attachments,
                 of: delivery.caseID,
                 entry: part.entry,
@@ -251,9 +255,14 @@ final class EmailSender: ShardListener, MailTransport {
         }
         // A slow bucket must not count as a failure of the relay, which would pause all email.
         guard bytes == 0 || NIODeadline.now() < deadline else {
-            let pause = Self.pause(after: attempt)
-            return (.postponed("its attachments took too long to read", pause: pause), false)
+            lateFiles.withLock { [files] in $0[attachments] = files }
+            Task {
+                _ = await context.sleep(for: Self.lateFilesLifetime)
+                lateFiles.withLock { $0[attachments] = nil }
+            }
+            return (.postponed("its attachments took long to read", pause: .seconds(1)), false)
         }
+        mail.files += files
         let mailbox = state.mailbox(mail.sender.address)
         let outcome: MailRelay.Outcome
         do {
