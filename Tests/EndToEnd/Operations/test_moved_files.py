@@ -161,11 +161,13 @@ def test_a_slow_bucket_still_sends_a_full_one_still_deletes_and_a_lost_object_st
         cluster.ctl("admin", "queue", "set", "default", "--address", "help@example.com")
         admin("Cluster/SetSetting", name="email-relay", value=relay.url)
         cluster.ctl("admin", "storage", "set", PLACE, "--move-after", "1s", "--endpoint", f"http://127.0.0.1:{proxy.server_address[1]}")
-        with_photo = attach(sara, photo)
-        until("the photo has moved", lambda: admin("Storage/Status")["objects"] == 3)
+        mail = letter("Lamp", "It is dark.")
+        mail.add_attachment(photo, "application", "octet-stream", filename="photo.bin")
+        with_photo = cluster.ctl("sara", "intake", "email", "-", text=mail.as_string())[0]["id"]
+        until("the photo and its email have moved", lambda: admin("Storage/Status")["objects"] == 4)
         photos = keys("files")
         cases = [attach(sara, bytes([number])) for number in range(10)]
-        until("all has moved", lambda: admin("Storage/Status")["objects"] == 13)
+        until("all has moved", lambda: admin("Storage/Status")["objects"] == 14)
         assert {key[0] for key in keys("files") - photos} == {"0", "1"}
 
         # Three chunks take longer than an attempt to send may wait.
