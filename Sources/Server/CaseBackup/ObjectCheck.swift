@@ -15,8 +15,8 @@ package final class ObjectCheck: Sendable {
     /// The number of objects that have matched their digests.
     package var verified: UInt64 { count.load(ordering: .relaxed) }
 
-    /// - Parameter isInUse: asks the live shard, and may block. An object may have been erased since
-    ///   the backup's last entry.
+    /// `isInUse` asks the live shard, and may block. An object may have been erased since the
+    /// backup's last entry.
     package init(bucket: Result<FileBucket?, any Error>, isInUse: @escaping UseCheck) {
         (self.bucket, self.isInUse) = (bucket, isInUse)
     }

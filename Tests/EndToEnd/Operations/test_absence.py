@@ -4,6 +4,7 @@ import re
 import signal
 
 import pytest
+
 from cluster import CASENODE, NODES, OPERATIONS, until
 from rig import get
 
