@@ -170,7 +170,11 @@ class Screen:
         self.send_now()
 
     def send_now(self):
-        self.page.locator("#undo").get_by_role("button", name="Send now").click()
+        try:
+            self.page.locator("#undo").get_by_role("button", name="Send now").click()
+        except Exception as error:
+            error.add_note(f"The page's notice: {self.page.locator('#notice').all_text_contents()}")
+            raise
         expect(self.page.locator("#undo")).to_have_count(0, timeout=30_000)
         self.settle()
 
