@@ -34,6 +34,7 @@ struct ZendeskAPI {
     ///
     /// A path under `incremental/` is an export: it has the archived tickets too, and after `cursor`
     /// only the records that have changed since. Of a link to the next page, only the query is used.
+    @_optimize(none)  // Swift 6.3 crashes when it specialises this function for a closure.
     func pages(
         _ path: String,
         key: String,
