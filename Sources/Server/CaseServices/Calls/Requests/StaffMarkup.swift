@@ -7,7 +7,7 @@ extension CaseAction {
     /// Refuses a message of staff's that shows an image without having its file. The reader would
     /// otherwise get a gap where the author saw a picture.
     func requireImages(among files: [Attachment], by actor: Actor) throws(WireError) {
-        for (field, text) in messages(by: actor) where text.contains(Markdown.imageScheme) {
+        for (field, text) in messages(by: actor) where text.hasBytes(of: Markdown.imageScheme) {
             guard let name = Markdown(message: text, images: files.imageNames).missingImage
             else { continue }
             throw .invalid(
@@ -75,5 +75,18 @@ extension CaseRecord {
     /// The title for staff. One that is the first line of their own note loses its markup.
     var shownTitle: String {
         isTitleInternal && publicAfter == 1 ? LastMessageRecord.shown(title) : title
+    }
+}
+
+extension String {
+    /// Searches for a short literal. Foundation's `contains` compares characters through `NSString`,
+    /// which cost 3 % of all the work for a reply.
+    func hasBytes(of literal: String) -> Bool {
+        var (text, literal) = (self, literal)
+        return text.withUTF8 { text in
+            literal.withUTF8 { literal in
+                text.indices.contains { text[$0...].starts(with: literal) }
+            }
+        }
     }
 }

@@ -11,7 +11,7 @@ import ShardRuntime
 
 extension CaseCommand {
     var mayShowArticleImages: Bool {
-        action.messages(by: actor).contains { $0.text.contains(ArticleImage.folder) }
+        action.messages(by: actor).contains { $0.text.hasBytes(of: ArticleImage.folder) }
     }
 }
 
