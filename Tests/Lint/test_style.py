@@ -80,5 +80,13 @@ def test_every_swift_suite_has_a_level():
     assert not [path for path in files(".swift") if lacks_level(path.read_text())]
 
 
+def test_no_closure_is_the_value_of_a_mutex():
+    """It would grow at each use. `Callback` says why; a structure or an array that holds it is safe too."""
+    texts = {path: path.read_text() for path in files(".swift")}
+    aliases = {name for text in texts.values() for name in re.findall(r"typealias (\w+) =\s*@Sendable", text)}
+    assert not [f"{path}: {value}" for path, text in texts.items() for value in re.findall(r"Mutex<((?:->|[^>])*)", text)
+                if {"->", *aliases} & set(re.findall(r"->|\w+", re.sub(r"\[[^]]*]", "", value)))]
+
+
 def test_every_text_is_translated():
     run(sys.executable, "Deploy/Scripts/translations", "--check")

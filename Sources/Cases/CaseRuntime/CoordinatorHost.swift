@@ -78,7 +78,7 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
     /// The mailboxes that closings and reminders wait for.
     package let mailboxes = Mutex<(any MailboxProgress)?>(nil)
     /// Gets the cluster's time at each tick, so that no other job must watch the clock.
-    package let onTick = Mutex<(@Sendable (Timestamp) -> Void)?>(nil)
+    package let onTick = Callback<@Sendable (Timestamp) -> Void>()
 
     /// - Parameters:
     ///   - node: This node's ID.
@@ -263,7 +263,7 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
             state.value.coordinator = nil
             return
         }
-        onTick.withLock { $0 }?(clock.now())
+        onTick.value?(clock.now())
         let known = system.machine.state
         guard let cluster = known.cluster else { return }
         if leadership.term != state.value.term {

@@ -65,7 +65,7 @@ package final class Features: Sendable {
         context.system.machine.listen { _ in alarms.ringAll() }
         context.system.whenLeadershipChanges(alarms.ringAll)
         for shard in context.shards { shard.whenLeadershipChanges(alarms.ringAll) }
-        coordinator.onTick.withLock { $0 = alarms.ring(dueBy:) }
+        coordinator.onTick.set { alarms.ring(dueBy: $0) }
         jobs.append {
             while await context.sleep(for: JobAlarms.safetyInterval) { alarms.ringAll() }
         }

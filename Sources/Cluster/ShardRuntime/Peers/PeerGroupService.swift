@@ -63,7 +63,7 @@ package final class PeerGroupService: Sendable {
     private let peers: PeerService
     private let groups = Mutex<[GroupID: any GroupAnswering]>([:])
     private let system: any SystemGroupMachine
-    private let reading = Mutex<ShardAnswering?>(nil)
+    private let reading = Callback<ShardAnswering>()
     private let coordinator = Mutex<(any CoordinatorEndpoint)?>(nil)
 
     private let links: PeerLinks
@@ -99,7 +99,7 @@ package final class PeerGroupService: Sendable {
 
     /// Sets the handler for shard queries.
     package func answer(_ reading: @escaping ShardAnswering) {
-        self.reading.withLock { $0 = reading }
+        self.reading.set(reading)
     }
 
     /// Sets the local coordinator, to which other nodes' queries and shard change notifications are
@@ -217,7 +217,7 @@ package final class PeerGroupService: Sendable {
         if request.group == GroupID.system.rawValue {
             return ask([UInt8](request.question), reply)
         }
-        guard let reading = reading.withLock({ $0 }),
+        guard let reading = reading.value,
             let shard = GroupID(rawValue: request.group).shard
         else {
             return reply.complete(.with { $0.failure = ReplicaFailure.notLeader(leader: nil).wire })

@@ -293,8 +293,7 @@ extension ReplicaHost {
         }
         guard now != before else { return }
         onLeadership(now)
-        let listener = leadershipListener.withLock { $0 }
-        listener?(now)
+        leadershipListener.value?(now)
     }
 
     private func stop(_ state: inout ReplicaLoopState) {

@@ -57,7 +57,7 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
     package let state: NIOLoopBoundBox<ReplicaLoopCell?>
     let leadershipCell = Mutex(Leadership(term: .zero, leader: nil, isReady: false))
     package let onLeadership: @Sendable (Leadership) -> Void
-    let leadershipListener = Mutex<(@Sendable (Leadership) -> Void)?>(nil)
+    let leadershipListener = Callback<@Sendable (Leadership) -> Void>()
     package let onFailure: @Sendable (any Error) -> Void
     let checkpointIndexCell: Mutex<LogIndex>
     /// The time since which applied entries have been waiting for a checkpoint, or nil if none are
@@ -229,7 +229,7 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
     /// Sets the listener that is called on the event loop whenever leadership changes. It replaces
     /// any previous listener.
     func whenLeadershipChanges(_ listener: @escaping @Sendable (Leadership) -> Void) {
-        leadershipListener.withLock { $0 = listener }
+        leadershipListener.set(listener)
     }
 
     /// The most recently observed leadership state.

@@ -165,16 +165,16 @@ extension GroupRoute {
         _ reply: @escaping @Sendable (ReadGrant) -> Void
     ) {
         guard let local else { return reply(.refused(.notLeader(leader: nil))) }
-        let once = OneShotReply(reply)
-        let timer = eventLoop.scheduleTask(in: catchUpTime) { once.answer(.behind) }
+        let once = Callback(reply)
+        let timer = eventLoop.scheduleTask(in: catchUpTime) { once.take()?(.behind) }
         local.whenApplied(index) { failure in
             timer.cancel()
             switch failure {
-            case nil: once.answer(.here)
-            case .stopping?: once.answer(.refused(.stopping))
+            case nil: once.take()?(.here)
+            case .stopping?: once.take()?(.refused(.stopping))
             // Too many reads are waiting, or the local replica was removed. Another replica can
             // serve the read.
-            default: once.answer(.behind)
+            default: once.take()?(.behind)
             }
         }
     }
@@ -183,20 +183,5 @@ extension GroupRoute {
     /// because another node can serve the read instead. The system group is always read locally.
     private var catchUpTime: TimeAmount {
         .milliseconds(group == .system ? Self.readMilliseconds : Self.catchUpMilliseconds)
-    }
-}
-
-/// Delivers the first reply and drops all later ones.
-private final class OneShotReply: Sendable {
-    private let reply: Mutex<(@Sendable (ReadGrant) -> Void)?>
-
-    init(_ reply: @escaping @Sendable (ReadGrant) -> Void) { self.reply = Mutex(reply) }
-
-    func answer(_ grant: ReadGrant) {
-        let reply = reply.withLock { reply in
-            defer { reply = nil }
-            return reply
-        }
-        reply?(grant)
     }
 }

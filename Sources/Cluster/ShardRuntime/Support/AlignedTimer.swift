@@ -10,13 +10,18 @@ package final class AlignedTimer: Sendable {
     /// Returns the next interval in milliseconds, or nil to wait for `fire`.
     package typealias Action = @Sendable () -> Int64?
 
+    private struct State {
+        var action: Action?
+        var deadline: NIODeadline?
+    }
+
     /// Shifts each node's deadlines, so that followers on one machine do not campaign at the same
     /// instant.
     private static let nodesApart = TimeAmount.milliseconds(33)
 
     private let eventLoop: any EventLoop
     private let shift: UInt64
-    private let state = Mutex<(action: Action?, deadline: NIODeadline?)>((nil, nil))
+    private let state = Mutex(State())
 
     package init(on eventLoop: any EventLoop, node: NodeID) {
         self.eventLoop = eventLoop
@@ -36,7 +41,7 @@ package final class AlignedTimer: Sendable {
     }
 
     /// Stops the timer. An action that has begun still finishes.
-    package func stop() { state.withLock { $0 = (nil, nil) } }
+    package func stop() { state.withLock { $0 = State() } }
 
     private func schedule(_ deadline: NIODeadline) {
         let isSooner = state.withLock { state in
