@@ -70,7 +70,8 @@ struct ZendeskFetch {
         try await export("tickets", to: pending)
         do { try await export("users", to: users) } catch { try skip("users", ifLacking: error) }
         do {
-            try await api.pages("organizations", key: "organizations") { items, _, _ in
+            var pages = ZendeskAPI.Pages(api, "organizations", key: "organizations")
+            while let items = try await pages.next() {
                 for item in items { if let id = item.id { try organizations.put(id, [item]) } }
             }
         } catch { try skip("organizations", ifLacking: error) }
@@ -95,7 +96,8 @@ struct ZendeskFetch {
     private mutating func export(_ kind: String, to records: ZendeskRecords) async throws {
         var count = 0
         let (path, cursor) = ("incremental/\(kind)/cursor", cursors[kind].filled)
-        try await api.pages(path, key: kind, after: cursor) { items, cursor, _ in
+        var pages = ZendeskAPI.Pages(api, path, key: kind, after: cursor)
+        while let items = try await pages.next() {
             for item in items {
                 guard let id = item.id else {
                     throw Failure(.unavailable, "\(path): one of the \(kind) has no ID")
@@ -106,7 +108,7 @@ struct ZendeskFetch {
                     assignees.insert(assignee)
                 }
             }
-            cursors[kind] = cursor.json
+            cursors[kind] = pages.cursor.json
             let state: JSONValue = ["cursors": cursors, "assignees": assignees.sorted()]
             try writer.replace(Self.stateFile, with: [state])
             count += items.count
