@@ -53,10 +53,12 @@ extension CaseClientError {
 
 /// An error as casectl reports it: what went wrong, what to do, and the exit status.
 struct Failure: Error, CustomStringConvertible {
-    var status: ExitStatus
     /// Empty if the command has printed its result, or nobody reads any more.
     let description: String
     let hints: [String]
+    /// Keep this field last. If a pointer is last, Swift 6.3's optimiser merges its store with that
+    /// of the error register, and crashes in `async` functions that rethrow a `Failure`.
+    var status: ExitStatus
 
     init(_ status: ExitStatus, _ description: String = "", hints: [String] = []) {
         self.status = status

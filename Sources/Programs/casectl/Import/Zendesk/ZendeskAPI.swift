@@ -19,11 +19,10 @@ struct ZendeskAPI {
 
     /// Returns all records of a list. They are under `key`, which by default is `path`.
     func list(_ path: String, key: String? = nil, query: String = "") async throws -> [JSONValue] {
-        var all: [JSONValue] = []
-        var pages = Pages(self, path, key: key ?? path, query: query)
-        while let items = try await pages.next() {
-            all += items
-            guard pages.bytes <= Self.listBytesMax, all.count <= Self.listItemsMax else {
+        var (all, total): ([JSONValue], Int) = ([], 0)
+        try await pages(path, key: key ?? path, query: query) { items, _, bytes in
+            (all, total) = (all + items, total + bytes)
+            guard total <= Self.listBytesMax, all.count <= Self.listItemsMax else {
                 throw Failure(.badInput, "\(path): the list is too long")
             }
         }
@@ -31,78 +30,47 @@ struct ZendeskAPI {
         return all.filter { seen.insert($0.id).inserted }
     }
 
-    /// Reads a list page by page.
+    /// Passes on each page's records, the cursor after them, and the page's size in bytes.
     ///
     /// A path under `incremental/` is an export: it has the archived tickets too, and after `cursor`
     /// only the records that have changed since. Of a link to the next page, only the query is used.
-    struct Pages {
-        /// The position after the last page.
-        private(set) var cursor: String?
-        /// The size of all pages so far.
-        private(set) var bytes = 0
-        private let api: ZendeskAPI
-        private let path, key, query: String
-        private let isExport: Bool
-        private var size: Int
-        private var link: String?
-        private var previous: Set<UInt64> = []
-        private var (requests, stale, hasEnded) = (0, 0, false)
-
-        init(
-            _ api: ZendeskAPI,
-            _ path: String,
-            key: String,
-            query: String = "",
-            after cursor: String? = nil
-        ) {
-            (self.api, self.path, self.key, self.query) = (api, path, key, query)
-            self.cursor = cursor
-            isExport = path.hasPrefix("incremental/")
-            size = isExport ? 1_000 : 100
-        }
-
-        /// Returns the records of the next page, or nil after the last.
-        mutating func next() async throws(Failure) -> [JSONValue]? {
-            while !hasEnded {
-                guard requests < pagesMax, stale <= stalePagesMax else {
-                    throw Failure(.unavailable, "\(path): the list of pages does not end")
-                }
-                requests += 1
-                let (page, count): (JSONValue, Int)
-                do { (page, count) = try await api.read("\(path).json?\(link ?? ownQuery)") } catch
-                {
-                    guard error.status == .badInput, size > 1, link == nil else { throw error }
-                    size /= 2
-                    continue
-                }
-                bytes += count
-                return try take(page)
-            }
-            return nil
-        }
-
-        private var ownQuery: String {
-            let after = cursor.map { Curl.query(["": $0]).dropFirst() }
+    func pages(
+        _ path: String,
+        key: String,
+        query: String = "",
+        after cursor: String? = nil,
+        _ body: ([JSONValue], _ cursor: String?, _ bytes: Int) throws -> Void
+    ) async throws {
+        let isExport = path.hasPrefix("incremental/")
+        var (cursor, size, stale) = (cursor, isExport ? 1_000 : 100, 0)
+        var (link, previous): (Substring?, Set<UInt64>) = (nil, [])
+        for _ in 0..<Self.pagesMax where stale <= Self.stalePagesMax {
             let position =
                 isExport
-                ? ["per_page=\(size)", after.map { "cursor=\($0)" } ?? "start_time=0"]
-                : ["page%5Bsize%5D=\(size)", after.map { "page%5Bafter%5D=\($0)" } ?? ""]
-            return (position + [query]).filter { !$0.isEmpty }.joined(separator: "&")
-        }
-
-        private mutating func take(_ page: JSONValue) throws(Failure) -> [JSONValue] {
+                ? ["per_page=\(size)", cursor.map { "cursor=\(escaped($0))" } ?? "start_time=0"]
+                : ["page%5Bsize%5D=\(size)", cursor.map { "page%5Bafter%5D=\(escaped($0))" } ?? ""]
+            let own = (position + [query]).filter { !$0.isEmpty }.joined(separator: "&")
+            let (page, bytes): (JSONValue, Int)
+            do { (page, bytes) = try await read("\(path).json?\(link ?? own[...])") } catch {
+                guard error.status == .badInput, size > 1, link == nil else { throw error }
+                size /= 2
+                continue
+            }
             guard case .array(let items) = page[key] else {
                 throw Failure(.unavailable, "\(path): the response has no \(key)")
             }
             cursor = (isExport ? page : page["meta"])["after_cursor"].filled ?? cursor
-            link = page["next_page"].filled.map { String($0.drop { $0 != "?" }.dropFirst()) }
+            try body(items, cursor, bytes)
+            link = page["next_page"].filled?.drop { $0 != "?" }.dropFirst()
             let hasMore = page["end_of_stream"] == .bool(false) || page["meta"]["has_more"].isTrue
-            if hasMore { link = nil } else { hasEnded = link == nil || isExport }
+            if hasMore { link = nil } else if link == nil || isExport { return }
             let ids = Set(items.compactMap(\.id))
             (stale, previous) = (ids.isSubset(of: previous) ? stale + 1 : 0, ids)
-            return items
         }
+        throw Failure(.unavailable, "\(path): the list of pages does not end")
     }
+
+    private func escaped(_ text: String) -> Substring { Curl.query(["": text]).dropFirst() }
 
     private func read(_ path: String) async throws(Failure) -> (value: JSONValue, bytes: Int) {
         let name = path.prefix { $0 != "?" }

@@ -70,8 +70,7 @@ struct ZendeskFetch {
         try await export("tickets", to: pending)
         do { try await export("users", to: users) } catch { try skip("users", ifLacking: error) }
         do {
-            var pages = ZendeskAPI.Pages(api, "organizations", key: "organizations")
-            while let items = try await pages.next() {
+            try await api.pages("organizations", key: "organizations") { items, _, _ in
                 for item in items { if let id = item.id { try organizations.put(id, [item]) } }
             }
         } catch { try skip("organizations", ifLacking: error) }
@@ -96,8 +95,7 @@ struct ZendeskFetch {
     private mutating func export(_ kind: String, to records: ZendeskRecords) async throws {
         var count = 0
         let (path, cursor) = ("incremental/\(kind)/cursor", cursors[kind].filled)
-        var pages = ZendeskAPI.Pages(api, path, key: kind, after: cursor)
-        while let items = try await pages.next() {
+        try await api.pages(path, key: kind, after: cursor) { items, cursor, _ in
             for item in items {
                 guard let id = item.id else {
                     throw Failure(.unavailable, "\(path): one of the \(kind) has no ID")
@@ -108,7 +106,7 @@ struct ZendeskFetch {
                     assignees.insert(assignee)
                 }
             }
-            cursors[kind] = pages.cursor.json
+            cursors[kind] = cursor.json
             let state: JSONValue = ["cursors": cursors, "assignees": assignees.sorted()]
             try writer.replace(Self.stateFile, with: [state])
             count += items.count
