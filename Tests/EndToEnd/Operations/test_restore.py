@@ -121,6 +121,7 @@ def test_a_named_second_is_restored_after_all_disks_are_lost(place, post, cluste
     writers = [pool.submit(write, number) for number in range(WRITERS)]
     try:
         await_cases(cases // 3)
+        cluster.call_seconds += cases // 500  # `create` waits for the first copies, which grow with the cases.
         cluster.ctl("admin", "backup", "create", place, "--key-file", "backup.key")
         if place.startswith("s3:"):
             # Test pagination: S3 lists 1,000 names per page, so add 1,000 dummy objects that sort before the real log
