@@ -81,7 +81,7 @@ def pool():
 @pytest.mark.parametrize("place, cases, rate, shards", [
     pytest.param("directory", 200, 30, "3", marks=pytest.mark.release(job="restore")),
     pytest.param("s3", 200, 30, "3", marks=[pytest.mark.timeout(900)]),
-    pytest.param("s3", 100_000, 500, "16", marks=[pytest.mark.release(job="restore"), pytest.mark.timeout(3_600)]),
+    pytest.param("s3", 100_000, 500, "16", marks=pytest.mark.release(job="restore")),
 ], indirect=["place"])
 def test_a_named_second_is_restored_after_all_disks_are_lost(place, post, cluster, protocol, pool, cases, rate, shards):
     written = []  # Each case's id, and the times at which it was sent and acknowledged.

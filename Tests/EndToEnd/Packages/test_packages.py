@@ -3,8 +3,6 @@ import pytest
 
 from cluster import run_script
 
-pytestmark = pytest.mark.timeout(3_600)
-
 
 @pytest.mark.release(job="package")
 @pytest.mark.root
