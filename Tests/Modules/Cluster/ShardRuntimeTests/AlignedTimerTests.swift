@@ -9,7 +9,8 @@ import Testing
 @Suite(.short) struct AlignedTimerTests {
     /// A timer fires millions of times in a node's life, so a few bytes each time end the process.
     @Test func aLaterRunNeedsNoMoreStack() {
-        let (loop, depths) = (EmbeddedEventLoop(), Mutex<[Int]>([]))
+        let loop = EmbeddedEventLoop()
+        let depths = Mutex<[Int]>([])
         let timer = AlignedTimer(on: loop, node: NodeID(1_000))
         timer.start {
             var local = 0
@@ -19,7 +20,7 @@ import Testing
         }
         loop.advanceTime(by: .seconds(1))
         timer.stop()
-        #expect(depths.withLock { $0.count } == 41)
-        #expect(depths.withLock { Set($0).count } == 1)
+        let seen = depths.withLock { $0 }
+        #expect(seen.count == 41 && Set(seen).count == 1)
     }
 }
