@@ -15,8 +15,6 @@ from rig import Rig  # noqa: E402
 
 # Long tests that would otherwise come last, and keep one worker busy after the other has ended.
 EARLY = {"test_no_client_sees_an_upgrade_or_a_rollback", "test_a_named_second_is_restored_after_all_disks_are_lost[s3-200-30-3]"}
-# Ends a release test that hangs. These tests are large, and some machines are twice as slow as others.
-RELEASE_SECONDS_MAX = 3_600
 
 
 def pytest_addoption(parser):
@@ -30,8 +28,6 @@ def pytest_itemcollected(item):
         item.add_marker(pytest.mark.xdist_group("browser"))  # One worker runs them all, one at a time.
     if mark := item.get_closest_marker("release"):
         assert f"job_{mark.kwargs.get('job')}()" in (ROOT / "Deploy/Scripts/release-jobs").read_text(), f"{item.nodeid} names no release job"
-        if not item.get_closest_marker("timeout"):
-            item.add_marker(pytest.mark.timeout(RELEASE_SECONDS_MAX))
 
 
 def pytest_collection_modifyitems(items):

@@ -115,6 +115,7 @@ def import_site(node, site):
 
 
 @pytest.mark.release(job="help-sites")
+@pytest.mark.timeout(3_600)
 def test_real_sites_arrive_whole(node):
     count, faults = 0, []
     for site in SITES:

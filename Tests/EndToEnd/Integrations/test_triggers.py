@@ -16,7 +16,7 @@ from crm import Api
 from mailsystem import PASSWORD, SERVERS, letter, text
 
 HOUR = 3_600
-RELEASE = pytest.mark.release(job="triggers")
+RELEASE = [pytest.mark.release(job="triggers"), pytest.mark.timeout(3_600)]
 
 
 def seconds(time_text):

@@ -191,6 +191,7 @@ def write(cluster, name, count, pause=0):
     return written
 
 
+@pytest.mark.timeout(1_800)
 @pytest.mark.parametrize("count", [600, pytest.param(100_008, marks=pytest.mark.release(job="webhooks"))])
 def test_no_event_is_lost_or_overtaken_while_coordinators_are_killed(cluster, count):
     def coordinator():

@@ -20,7 +20,7 @@ def peak_bytes(cluster):
 
 @pytest.mark.parametrize("mails, megabytes, kills", [
     (100, 5, 1),
-    pytest.param(10_000, 500, 5, marks=pytest.mark.release(job="full-mailbox")),
+    pytest.param(10_000, 500, 5, marks=[pytest.mark.release(job="full-mailbox"), pytest.mark.timeout(3_600)]),
 ])
 def test_each_email_becomes_exactly_one_case_or_reply(post, cluster, mails, megabytes, kills):
     sizes, files, peak = [], {}, 0

@@ -247,6 +247,7 @@ def test_threads_equal_those_of_notmuch(desk, corpus, emails, threads):
 
 
 @pytest.mark.release(job="old-email")
+@pytest.mark.timeout(3_600)
 def test_a_large_mbox_survives_kills_in_little_memory(desk):
     cluster, threads, draw = desk.cluster, int(os.environ.get("CASECLUSTER_THREADS", 25_000)), random.Random(SEED)
     for number in range(threads):

@@ -102,6 +102,7 @@ def sizes(cluster):
 
 
 @pytest.mark.release(job="flood")
+@pytest.mark.timeout(3_600)
 @pytest.mark.parametrize("only", [None, ("short reply", "used link")], ids=["all", "keys"])  # Long requests leave no budget for keys.
 def test_a_strangers_worst_requests_leave_little_and_stop_nobody(cluster, relay, protocol, only):
     cluster.servers = lambda _: cluster.address(1)

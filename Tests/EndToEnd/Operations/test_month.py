@@ -127,6 +127,7 @@ def read(month):
 
 
 @pytest.mark.release(job="reports")
+@pytest.mark.timeout(3_600)
 @pytest.mark.parametrize("cases", [100, 2_000])
 def test_every_metric_of_a_month_equals_a_count_from_the_export(cluster, relay, protocol, cases):
     cluster.call_seconds = 300

@@ -81,7 +81,7 @@ def pool():
 @pytest.mark.parametrize("place, cases, rate, shards", [
     pytest.param("directory", 200, 30, "3", marks=pytest.mark.release(job="restore")),
     pytest.param("s3", 200, 30, "3", marks=[pytest.mark.timeout(900)]),
-    pytest.param("s3", 100_000, 500, "16", marks=pytest.mark.release(job="restore")),
+    pytest.param("s3", 100_000, 500, "16", marks=[pytest.mark.release(job="restore"), pytest.mark.timeout(3_600)]),
 ], indirect=["place"])
 def test_a_named_second_is_restored_after_all_disks_are_lost(place, post, cluster, protocol, pool, cases, rate, shards):
     written = []  # Each case's id, and the times at which it was sent and acknowledged.
@@ -121,7 +121,6 @@ def test_a_named_second_is_restored_after_all_disks_are_lost(place, post, cluste
     writers = [pool.submit(write, number) for number in range(WRITERS)]
     try:
         await_cases(cases // 3)
-        cluster.call_seconds += cases // 500  # `create` waits for the first copies, which grow with the cases.
         cluster.ctl("admin", "backup", "create", place, "--key-file", "backup.key")
         if place.startswith("s3:"):
             # Test pagination: S3 lists 1,000 names per page, so add 1,000 dummy objects that sort before the real log

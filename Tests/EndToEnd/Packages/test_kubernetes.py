@@ -12,7 +12,7 @@ import yaml
 from bucket import bucket, program
 from cluster import ROOT, run_script, until
 
-pytestmark = pytest.mark.release(job="kubernetes")
+pytestmark = [pytest.mark.release(job="kubernetes"), pytest.mark.timeout(3_600)]
 CHART = ROOT / "Deploy/Kubernetes"
 DOMAIN = "cases-nodes.default.svc.cluster.local"
 SUBNET = "10.89.75"

@@ -3,6 +3,8 @@ import pytest
 
 from cluster import run_script
 
+pytestmark = pytest.mark.timeout(3_600)
+
 
 @pytest.mark.release(job="package")
 @pytest.mark.root
