@@ -192,7 +192,14 @@ package final class SystemClock: Sendable {
 
     /// Advances the node's time to at least `floor`. If the node follows the median of the members'
     /// clocks, its time stays at `floor` until that median catches up.
-    func raise(to floor: Timestamp) { state.withLock { $0.keeper.raise(to: floor) } }
+    func raise(to floor: Timestamp) {
+        state.withLock { state in
+            // The keeper counts from its last reading. If that is old, it would add the time since
+            // then to `floor`, and find the machine's clock behind.
+            if state.median == nil, floor > state.keeper.floor { _ = now(&state) }
+            state.keeper.raise(to: floor)
+        }
+    }
 
     /// The latest timestamp known to be stored in a log.
     package var floor: Timestamp { state.withLock { $0.keeper.floor } }

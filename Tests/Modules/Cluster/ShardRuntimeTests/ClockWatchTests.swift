@@ -1,5 +1,6 @@
 import Primitives
 import ReplicaDriver
+import Synchronization
 import TestTraits
 import Testing
 
@@ -309,6 +310,14 @@ private func off(_ median: Int64) -> ClockSkewResult { .off(median: .init(millis
 }
 
 @Suite(.short) struct ClockFollowingTests {
+    private final class HandClock: MachineClock {
+        let milliseconds = Atomic<Int64>(0)
+
+        func wall() -> Timestamp {
+            Timestamp(millisecondsSince1970: 1_772_366_400_000 + monotonicMilliseconds())
+        }
+        func monotonicMilliseconds() -> Int64 { milliseconds.load(ordering: .relaxed) }
+    }
 
     private func follow(_ clock: SystemClock, ahead: TimeSpan) -> Timestamp {
         let (wall, monotonic) = (SystemClock.wall(), SystemClock.monotonicMilliseconds())
@@ -334,6 +343,15 @@ private func off(_ median: Int64) -> ClockSkewResult { .off(median: .init(millis
         clock.raise(to: median + .seconds(60))
         #expect(clock.now() < median + .seconds(50), "the log keeps its time by itself")
         #expect(clock.alarm > .seconds(50) && clock.alarm <= .seconds(60))
+    }
+
+    @Test func aTimestampFromASlowStartRaisesNoAlarm() {
+        let machine = HandClock()
+        let clock = SystemClock(floor: .zero, isAlone: false, machine: machine)
+        machine.milliseconds.store(2_000, ordering: .relaxed)
+        clock.raise(to: machine.wall())
+        #expect(clock.now() == machine.wall())
+        #expect(clock.alarm == zero)
     }
 
     @Test(arguments: [true, false]) func onlyAGuessIsDisprovedByALaterLog(isGuess: Bool) {
