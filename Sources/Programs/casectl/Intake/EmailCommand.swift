@@ -31,7 +31,12 @@ struct EmailCommand: AsyncParsableCommand {
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            let emails = try await session.client.cases.outbox().collect(limit: Int(limit))
+            var emails = try await session.client.cases.outbox().collect(limit: Int(limit))
+            // Each attempt clears the error of the one before, and a server that hangs makes it long.
+            for (index, email) in emails.enumerated()
+            where session.format == .table && email.attempts > 0 && email.error.isEmpty {
+                emails[index].error = "(an attempt is under way)"
+            }
             try session.show(
                 emails,
                 columns: ["case_id", "entry", "since", "attempts", "next_at", "error"]
