@@ -147,7 +147,10 @@ extension StatusResponse {
         lines.add("RESTORED", restoreStage.advice)
         if let clockJump { lines.add("TIME", clockJump.text) }
         for problem in problems {
-            lines.add("PROBLEM", "\(problem.summary): \(problem.reason)")
+            lines.add(
+                "PROBLEM",
+                problem.summary + (problem.reason.isEmpty ? "" : ": \(problem.reason)")
+            )
         }
         var members = Table("NODE", "ADDRESS", "PEER ADDRESS", "ALIVE", "LEADS")
         for node in nodes {

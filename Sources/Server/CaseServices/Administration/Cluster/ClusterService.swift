@@ -68,12 +68,13 @@ package struct ClusterService: Sendable {
     private func status(_ request: StatusRequest, _ reply: MessageReply<StatusResponse>) {
         context.answering(reply) { actor throws(WireError) in
             try Self.requireStaff(actor)
+            let isAdmin = context.isAdmin(actor)
             let elsewhere = context.shards.filter { $0.local == nil }
-            guard !elsewhere.isEmpty else { return gatherStatus(reply) }
+            guard !elsewhere.isEmpty else { return gatherStatus(reply, forAdmin: isAdmin) }
             // This node learns the leader of such a shard only when it sends a command there.
             Task {
                 await findLeaders(of: elsewhere)
-                gatherStatus(reply)
+                gatherStatus(reply, forAdmin: isAdmin)
             }
         }
     }
@@ -96,10 +97,10 @@ package struct ClusterService: Sendable {
         }
     }
 
-    private func gatherStatus(_ reply: MessageReply<StatusResponse>) {
+    private func gatherStatus(_ reply: MessageReply<StatusResponse>, forAdmin isAdmin: Bool) {
         let gather = StatusGather(count: context.shards.count + 1) { [self] groups in
             log.segmentBytes { bytes in
-                reply.complete(response(groups, logBytes: bytes))
+                reply.complete(response(groups, logBytes: bytes, forAdmin: isAdmin))
             }
         }
         let now = context.clock.now()
@@ -124,7 +125,11 @@ package struct ClusterService: Sendable {
         }
     }
 
-    private func response(_ groups: [GroupStatus], logBytes: UInt64) -> StatusResponse {
+    private func response(
+        _ groups: [GroupStatus],
+        logBytes: UInt64,
+        forAdmin isAdmin: Bool
+    ) -> StatusResponse {
         let state = context.system.machine.state
         return StatusResponse.with {
             $0.clusterID = Hex.encode(state.cluster?.id ?? [])
@@ -139,7 +144,7 @@ package struct ClusterService: Sendable {
             $0.incarnation = state.cluster?.incarnation ?? 0
             $0.restoreStage = state.restoreStage
             $0.stage = state.restoreStage?.label.replacing("-", with: "_") ?? "open"
-            $0.problems = context.problems.map(\.summarized)
+            $0.problems = context.problems(forAdmin: isAdmin).map(\.summarized)
             $0.version = ProgramVersion.text
             $0.clusterVersion = state.clusterVersion.rawValue
             $0.shardCount = UInt32(context.shards.count)

@@ -108,9 +108,16 @@ final class NodeProblems: Sendable {
 
 extension ServiceContext {
     /// The one list of problems that the desk, `casectl cluster status` and the client show.
-    var problems: [Problem] {
+    /// Only admins get the reasons of the backup and the object storage, which name their servers.
+    func problems(forAdmin isAdmin: Bool) -> [Problem] {
         let queues = nodeProblems.queues(in: system.machine.version.state)
-        return Array((ownProblems + queues).prefix(Problem.listMax))
+        return (ownProblems + queues).prefix(Problem.listMax).map { problem in
+            var shown = problem
+            if !isAdmin, problem.kind == .backup || problem.kind == .objectStorage {
+                shown.reason = ""
+            }
+            return shown
+        }
     }
 
     /// True if a node's disk is full, or nearly so.

@@ -41,7 +41,8 @@ struct StorageService: Sendable {
         guard let record = state.storage else { return status }
         (status.target, status.moving) = (record.target, record.isMoving)
         status.moveAfterMs = record.moveAfter.milliseconds
-        status.problem = context.problems.first { $0.kind == .objectStorage }?.reason ?? ""
+        status.problem =
+            context.problems(forAdmin: true).first { $0.kind == .objectStorage }?.reason ?? ""
         return status
     }
 

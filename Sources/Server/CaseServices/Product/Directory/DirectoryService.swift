@@ -67,7 +67,9 @@ struct DirectoryService: Sendable {
                     if me.role == .requester { answer.brand = state.brand }
                     answer.restoreStage = state.restoreStage
                     if me.isAdmin { answer.setup = state.setupProgress }
-                    if me.role != .requester { answer.problems = context.problems }
+                    if me.role != .requester {
+                        answer.problems = context.problems(forAdmin: me.isAdmin)
+                    }
                     answer.draftKey = .init(context.seal.draftKey(of: me.id))
                     return complete(reply, with: answer)
                 }

@@ -236,7 +236,9 @@ final class WatchStream: Sendable {
                 $0.resumeToken = token
                 $0.heartbeat = true
                 $0.presence = presence
-                if filter.isDesk { $0.problems = context.problems }
+                guard filter.isDesk else { return }
+                let actor = try? context.authenticate(call.context)
+                $0.problems = context.problems(forAdmin: actor.map(context.isAdmin) ?? false)
             }
         )
     }
