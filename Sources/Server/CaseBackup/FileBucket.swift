@@ -8,8 +8,13 @@ import Primitives
 package struct FileBucket: Sendable {
     /// The object that marks a folder as this cluster's.
     private static let marker = "casecluster-files"
+    /// The bytes that encryption adds to an object: the format, the nonce and the tag.
+    private static let envelopeBytes = UInt64(1 + SealedBytes.nonceBytes + 16)
+    /// A listing is given up after this many objects more than the cluster uses in that folder.
+    private static let unusedMax = 1_000_000
 
     private let repository: Repository
+    private let store: S3Store
     private var location: String { repository.location }
 
     /// Checks the arguments without contacting the bucket.
@@ -22,22 +27,26 @@ package struct FileBucket: Sendable {
         sessionToken: String,
         of cluster: ClusterIdentity
     ) throws {
-        guard target.location.hasPrefix(S3Store.scheme) else {
-            throw BackupError("\(target.location): write s3://BUCKET/FOLDER")
-        }
+        let wrongForm = BackupError("\(target.location): write s3://BUCKET/FOLDER")
+        guard target.location.hasPrefix(S3Store.scheme),
+            !target.location.hasPrefix(S3Store.scheme + "/")
+        else { throw wrongForm }
         let key = SHA256Digest(authenticating: Array("object storage".utf8), key: cluster.secret)
         repository = try Repository(
             .init(target, secret: secret, sessionToken: sessionToken, key: Hex.encode(key.bytes))
         )
+        guard let store = repository.objects as? S3Store else { throw wrongForm }
+        self.store = store
     }
 
     package func put(_ bytes: [UInt8], as name: String) throws {
-        try repository.objects.put(repository.seal(bytes, name), as: name)
+        _ = try store.send("PUT", name, repository.seal(bytes, name), size: UInt64(bytes.count))
     }
 
     /// Returns nil if there is no such object. Throws `Damage` if it was changed, or has another's bytes.
-    package func get(_ name: String) throws -> [UInt8]? {
-        guard let stored = try repository.objects.get(name) else { return nil }
+    /// The expected `size`, in bytes, sets the deadline.
+    package func get(_ name: String, size: UInt64 = 0) throws -> [UInt8]? {
+        guard let stored = try store.send("GET", name, size: size) else { return nil }
         guard let bytes = repository.open(stored, name) else {
             throw Damage("\(location)/\(name) is damaged")
         }
@@ -45,28 +54,51 @@ package struct FileBucket: Sendable {
     }
 
     /// Removes an object if it exists.
-    package func remove(_ name: String) throws { try repository.objects.remove(name) }
+    package func remove(_ name: String) throws { _ = try store.send("DELETE", name, size: 0) }
 
-    /// Returns the full names of a folder's objects.
-    package func names(in folder: String) throws -> Set<String> {
-        Set(try repository.objects.list(folder).map { "\(folder)/\($0)" })
+    /// Counts the objects that a folder lacks, or lists with a wrong size. It also reads the first of
+    /// the others, and throws `Damage` if that was changed.
+    /// - Parameter sizes: the bytes of each file part, or nil if unknown, by its object's full name.
+    package func countLacking(_ sizes: [String: UInt64?], in folder: String) throws -> Int {
+        var lacking = sizes
+        var sample: (name: String, size: UInt64)?
+        try store.list(folder, keysMax: sizes.count + Self.unusedMax) { page in
+            for case (let key, let stored?) in page where stored >= Self.envelopeBytes {
+                let (name, size) = ("\(folder)/\(key)", stored - Self.envelopeBytes)
+                guard let expected = lacking[name], expected == nil || expected == size else {
+                    continue
+                }
+                lacking.removeValue(forKey: name)
+                if sample == nil { sample = (name, size) }
+            }
+            return !lacking.isEmpty
+        }
+        if let sample, try get(sample.name, size: sample.size) == nil { return lacking.count + 1 }
+        return lacking.count
     }
 
     /// Throws unless the folder is empty or this cluster's. A folder that also holds other data,
     /// such as a backup, might be deleted with that data.
     package func requireEmptyOrOwn() throws {
         do {
-            guard try get(Self.marker) == nil, try !repository.objects.list("").isEmpty else {
-                return
-            }
+            guard try get(Self.marker) == nil else { return }
         } catch is Damage {
             throw BackupError("\(location) holds another cluster's files: choose an empty folder")
         }
-        throw BackupError("\(location) holds other files: choose an empty folder")
+        var isEmpty = true
+        try store.list("", keysMax: Self.unusedMax) { page in
+            isEmpty = page.isEmpty
+            return isEmpty
+        }
+        guard isEmpty else {
+            throw BackupError("\(location) holds other files: choose an empty folder")
+        }
     }
 
     /// Marks the folder as this cluster's, and tests that objects can be written, read and deleted.
-    package func claim() throws {
+    /// If another cluster `mayShare` the folder, one that has the mark is only read.
+    package func claim(mayShare: Bool) throws {
+        if mayShare, try store.send("GET", Self.marker, size: 0) != nil { return }
         try put([], as: Self.marker)
         let probe = "probe-\(UUID())"
         try put(Array(probe.utf8), as: probe)

@@ -56,8 +56,9 @@ package final class ObjectCheck: Sendable {
         // A bucket that was set after the drill began is left to the next one.
         guard let bucket = try bucket.get() else { return nil }
         let isIntact: Bool?
-        do { isIntact = try bucket.get(object.path(in: shard)).map(object.matches) } catch is Damage
-        {
+        do {
+            isIntact = try bucket.get(object.path(in: shard), size: object.size).map(object.matches)
+        } catch is Damage {
             isIntact = false
         }
         if isIntact == true {

@@ -16,9 +16,13 @@ final class S3Store: ObjectStore {
     private static let retrySeconds = 0.25
     /// A request fails if no data is transferred for this many seconds.
     private static let stalledSecondsMax = 20
-    /// The timeout of a whole request, in seconds. It is long enough to transfer the largest log
+    /// The longest timeout of a request, in seconds. It is long enough to transfer the largest log
     /// segment at 0.2 Mbit/s.
     private static let secondsMax = 600
+    /// The slowest transfer that a request of a known size waits for, which is also 0.2 Mbit/s.
+    private static let bytesPerSecondMin: UInt64 = 25_000
+    /// The size that the deadline of a listing's page allows for.
+    private static let pageBytes: UInt64 = 1 << 20
 
     /// A libcurl handle, which keeps its connection open between requests.
     ///
@@ -54,7 +58,9 @@ final class S3Store: ObjectStore {
         }
         let endpoint =
             target.endpoint.isEmpty ? "https://s3.\(region).amazonaws.com" : target.endpoint
-        guard let server = endpoint.wholeMatch(of: #/(https?://[^/@?#\s]+)/?/#)?.1 else {
+        guard let server = endpoint.wholeMatch(of: #/(https?://[^/@?#\s]+)/?/#)?.1,
+            !server.unicodeScalars.contains(where: { $0.properties.generalCategory == .control })
+        else {
             throw BackupError("the endpoint must be a server, as https://s3.example.com")
         }
         credentials = try S3CredentialSource(
@@ -68,38 +74,68 @@ final class S3Store: ObjectStore {
         prefix = parts.dropFirst().map { "\($0)/" }.joined()
     }
 
-    func put(_ bytes: [UInt8], as name: String) throws {
-        _ = try request("PUT", "/\(prefix)\(name)", bytes)
+    func put(_ bytes: [UInt8], as name: String) throws { _ = try send("PUT", name, bytes) }
+
+    func get(_ name: String) throws -> [UInt8]? { try send("GET", name) }
+
+    func remove(_ name: String) throws { _ = try send("DELETE", name) }
+
+    /// Sends a request for one object. With its `size` in bytes, each attempt has a deadline that
+    /// fits it. Returns nil if the object does not exist.
+    func send(
+        _ method: String,
+        _ name: String,
+        _ body: [UInt8] = [],
+        size: UInt64? = nil
+    ) throws -> [UInt8]? {
+        try request(method, "/\(prefix)\(name)", body, size: size)
     }
 
-    func get(_ name: String) throws -> [UInt8]? { try request("GET", "/\(prefix)\(name)") }
-
-    func remove(_ name: String) throws { _ = try request("DELETE", "/\(prefix)\(name)") }
-
     func list(_ folder: String) throws -> [String] {
+        var names = Set<String>()
+        try list(folder, keysMax: .max) { page in
+            names.formUnion(page.map(\.name))
+            return true
+        }
+        return names.sorted()
+    }
+
+    /// Passes a folder's objects and subfolders to `take`, a page at a time, while it returns true.
+    /// Only objects have a size, in bytes. Throws if the listing goes on after `keysMax` entries.
+    func list(
+        _ folder: String,
+        keysMax: Int,
+        _ take: ([(name: String, size: UInt64?)]) -> Bool
+    ) throws {
         let path = prefix + (folder.isEmpty ? "" : folder + "/")
-        var (names, last) = (Set<String>(), "")
-        while true {
+        var (count, last) = (0, "")
+        while count <= keysMax {
             // Paginate with `start-after` instead of S3's continuation token. The token may contain
             // `+`, and some libcurl versions then compute a wrong request signature.
             let query = Curl.query([
                 "list-type": "2", "prefix": path, "delimiter": "/", "start-after": last,
             ])
-            let page = String(decoding: try request("GET", "?" + query) ?? [], as: UTF8.self)
+            let response = try request("GET", "?" + query, [], size: Self.pageBytes)
+            let page = String(decoding: response ?? [], as: UTF8.self)
             // Append `~` to each subfolder's name, so that the next page starts after everything in
             // that subfolder. The tilde sorts last.
             let keys =
                 Self.elements("Key", page)
                 + Self.elements("Prefix", page).filter { $0 != path }.map { $0 + "~" }
-            names.formUnion(keys.map { String($0.dropFirst(path.count).prefix { $0 != "/" }) })
-            if Self.elements("IsTruncated", page) == ["false"] {
-                return names.subtracting([""]).sorted()
+            let sizes = Self.elements("Size", page)
+            let entries = keys.enumerated().map { index, key -> (name: String, size: UInt64?) in
+                let name = String(key.dropFirst(path.count).prefix { $0 != "/" })
+                return (name, index < sizes.count ? UInt64(sizes[index]) : nil)
             }
+            guard take(entries.filter { !$0.name.isEmpty }),
+                Self.elements("IsTruncated", page) != ["false"]
+            else { return }
             guard let next = keys.max(), next > last else {
                 throw BackupError("\(bucketURL): the server does not answer as S3 does")
             }
-            last = next
+            (count, last) = (count + keys.count, next)
         }
+        throw BackupError("\(bucketURL)/\(path) lists more than \(keysMax) objects")
     }
 
     /// Returns the text of every XML element called `name`. No unescaping is needed, because the
@@ -112,20 +148,23 @@ final class S3Store: ObjectStore {
     private func request(
         _ method: String,
         _ path: String,
-        _ body: [UInt8] = [],
+        _ body: [UInt8],
+        size: UInt64?,
         attempt: Int = 1
     ) throws -> [UInt8]? {
+        let seconds = size.map { Self.stalledSecondsMax + Int($0 / Self.bytesPerSecondMin) }
         let (code, status, response) = perform(
             method,
             bucketURL + path,
             body,
-            try credentials.current()
+            try credentials.current(),
+            seconds: min(seconds ?? .max, Self.secondsMax)
         )
         if code == CURLE_OK, (200..<300).contains(status) { return response }
         let isTransient = code != CURLE_OK || status >= 500 || status == 429
         if isTransient, attempt < attemptsMax {
             Thread.sleep(forTimeInterval: Self.retrySeconds * Double(1 << (attempt - 1)))
-            return try request(method, path, body, attempt: attempt + 1)
+            return try request(method, path, body, size: size, attempt: attempt + 1)
         }
         guard code == CURLE_OK else { throw BackupError("\(bucketURL): \(Curl.reason(code))") }
         let reason: String
@@ -151,7 +190,8 @@ final class S3Store: ObjectStore {
         _ method: String,
         _ url: String,
         _ body: [UInt8],
-        _ credentials: S3Credentials
+        _ credentials: S3Credentials,
+        seconds: Int
     ) -> (code: CURLcode, status: Int, body: [UInt8]) {
         let connection = idle.withLock { $0.popLast() } ?? Connection()
         defer { idle.withLock { $0.append(connection) } }
@@ -161,6 +201,7 @@ final class S3Store: ObjectStore {
         ccurl_set_text(handle, CURLOPT_AWS_SIGV4, "aws:amz:\(region):s3")
         ccurl_set_text(handle, CURLOPT_USERNAME, credentials.accessKey)
         ccurl_set_text(handle, CURLOPT_PASSWORD, credentials.secret)
+        ccurl_set_number(handle, CURLOPT_TIMEOUT, seconds)
         ccurl_set_number(handle, CURLOPT_LOW_SPEED_LIMIT, 1)
         ccurl_set_number(handle, CURLOPT_LOW_SPEED_TIME, Self.stalledSecondsMax)
         let headers =

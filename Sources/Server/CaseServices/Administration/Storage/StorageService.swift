@@ -2,6 +2,7 @@ import CaseAPI
 import CaseBackup
 import CaseDirectory
 import CaseModel
+import CaseRuntime
 import CaseStore
 import Mail
 import NIOCore
@@ -9,6 +10,7 @@ import NIOPosix
 import Primitives
 import RPC
 import RPCServer
+import ShardRuntime
 
 /// Implements `casecluster.v1.Storage`.
 struct StorageService: Sendable {
@@ -16,6 +18,8 @@ struct StorageService: Sendable {
     /// Most files are opened on their first day, when the shard serves them faster.
     private static let moveAfterDefault = TimeSpan.days(1)
     private static let moveAfterBounds = TimeSpan.seconds(1)...TimeSpan.days(3_660)
+    private static let copyAdvice =
+        "copy the present folder there, or give up those files with --accept-missing"
 
     let accounts: MailAccounts
     private var context: ServiceContext { accounts.context }
@@ -71,8 +75,14 @@ struct StorageService: Sendable {
                 try await blocking(bucket.requireEmptyOrOwn)
                 if !request.acceptMissing { try await requireAllObjects(in: bucket) }
             }
-            try await blocking(bucket.claim)
-        } catch let error as BackupError { throw WireError.invalid("target", "\(error)") }
+            // Until it is opened, a restored cluster shares the bucket with the one that it was made from.
+            let isClosed = state.isClosed
+            try await blocking { try bucket.claim(mayShare: isClosed) }
+        } catch let error as BackupError {
+            throw WireError.invalid("target", "\(error)")
+        } catch let damage as Damage {
+            throw WireError.invalid("target", "\(damage): \(Self.copyAdvice)")
+        }
         let record = try StorageRecord(
             target: target,
             secret: context.secretKeys.sealUnlessEmpty(request.secret),
@@ -84,26 +94,42 @@ struct StorageService: Sendable {
         return try await status()
     }
 
-    /// Compares names alone. Each read and the drill check the contents.
+    /// Compares names and sizes, and reads one object of each shard. The drill reads them all.
     private func requireAllObjects(in bucket: FileBucket) async throws {
         var (count, missing) = (0, 0)
         for shard in context.shards {
-            var page = try await context.query(ListObjects(after: []), of: shard).names
-            guard !page.isEmpty else { continue }
-            let present = try await blocking { try bucket.names(in: "\(shard.shard.rawValue)") }
-            while let last = page.last {
-                count += page.count
-                missing += page.count {
-                    !present.contains(StoredObject.path(of: $0, in: shard.shard))
-                }
-                page = try await context.query(ListObjects(after: last), of: shard).names
-            }
+            let (sizes, folder) = (try await objectSizes(of: shard), "\(shard.shard.rawValue)")
+            guard !sizes.isEmpty else { continue }
+            count += sizes.count
+            missing += try await blocking { try bucket.countLacking(sizes, in: folder) }
         }
         guard missing > 0 else { return }
         throw WireError.invalid(
             "target",
-            "lacks \(missing) of \(count) objects: copy the present folder there, or give up those files with --accept-missing"
+            "lacks \(missing) of \(count) objects, or has them with a wrong size: \(Self.copyAdvice)"
         )
+    }
+
+    /// Returns the size of each object by its path. Another node's replica tells only the names.
+    private func objectSizes(of shard: GroupRoute<ShardMachine>) async throws -> [String: UInt64?] {
+        var (sizes, after) = ([String: UInt64?](), [UInt8]())
+        while true {
+            let page: [(name: [UInt8], size: UInt64?)]
+            if !shard.readsHere {
+                let names = try await context.query(ListObjects(after: after), of: shard).names
+                page = names.map { ($0, nil) }
+            } else {
+                let objects = try await context.read(shard) { [after] in
+                    try $0.objects(after: after)
+                }
+                page = objects.map { ($0.name, $0.size) }
+            }
+            guard let last = page.last else { return sizes }
+            for (name, size) in page {
+                sizes.updateValue(size, forKey: StoredObject.path(of: name, in: shard.shard))
+            }
+            after = last.name
+        }
     }
 }
 
