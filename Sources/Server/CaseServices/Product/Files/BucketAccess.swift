@@ -1,4 +1,5 @@
 import CaseBackup
+import CaseDirectory
 import CaseModel
 import CaseRuntime
 import CaseStore
@@ -14,7 +15,17 @@ final class BucketAccess: Sendable {
         var reads = 0
         var readFailure: String?
         var jobFailure: String?
-        var loss: (path: String, at: ContinuousClock.Instant)?
+        var loss: Loss?
+    }
+
+    /// An object that a read found missing or damaged.
+    fileprivate struct Loss: Equatable {
+        let name: [UInt8]
+        let shard: ShardID
+        let storage: StorageRecord?
+        let at = ContinuousClock.now
+
+        var path: String { StoredObject.path(of: name, in: shard) }
     }
 
     /// The number of objects that a node reads at once, and of reads that wait behind each.
@@ -43,7 +54,9 @@ final class BucketAccess: Sendable {
         health.withLock { health in
             let loss = health.loss.flatMap { .now < $0.at + Self.lossShown ? $0.path : nil }
             return health.jobFailure ?? health.readFailure
-                ?? loss.map { "the object \($0) is missing or damaged" }
+                ?? loss.map {
+                    "the object \($0) is missing or damaged: casectl backup verify names the file"
+                }
         }
     }
 
@@ -82,7 +95,7 @@ final class BucketAccess: Sendable {
     func get(_ object: StoredObject, in shard: ShardID) async throws -> [UInt8]? {
         try await request { bucket in
             do {
-                return try bucket.get(object.path(in: shard)).flatMap {
+                return try bucket.get(object.path(in: shard), size: object.size).flatMap {
                     object.matches($0) ? $0 : nil
                 }
             } catch is Damage { return nil }
@@ -107,6 +120,7 @@ extension ServiceContext {
             objects.turns.leave(lane)
             if objects.problem != problem { alarms.ringAll() }
         }
+        let storage = system.machine.state.storage
         if let bytes = try await download(object, of: shard.shard) {
             objects.health.withLock { if $0.loss?.path == path { $0.loss = nil } }
             return bytes
@@ -114,8 +128,21 @@ extension ServiceContext {
         // An erasure may have deleted the object since the query found it.
         guard try await query(UsesObject(object.name), of: shard) else { throw WireError.notFound }
         objects.failures.add()
-        objects.health.withLock { $0.loss = (path, .now) }
+        let loss = BucketAccess.Loss(name: object.name, shard: shard.shard, storage: storage)
+        objects.health.withLock { $0.loss = loss }
         throw WireError.objectLost
+    }
+
+    /// Ends the problem of a lost object once no file uses it, or an admin has set the bucket again.
+    func reviewLostObject() async {
+        guard let loss = objects.health.withLock({ $0.loss }) else { return }
+        let storage = system.machine.state.storage
+        if storage == loss.storage || storage?.isMoving != true {
+            // If the shard does not answer, the problem stays until the next review.
+            let shard = shards[Int(loss.shard.rawValue)]
+            guard (try? await query(UsesObject(loss.name), of: shard)) == false else { return }
+        }
+        objects.health.withLock { if $0.loss == loss { $0.loss = nil } }
     }
 
     private func download(_ object: StoredObject, of shard: ShardID) async throws -> [UInt8]? {

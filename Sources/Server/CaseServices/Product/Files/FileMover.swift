@@ -60,6 +60,7 @@ final class FileMover: ShardListener {
             (pause, limit) = (Self.roundPause, nil)
             guard state.storage != nil else { continue }
             let problem = bucket.problem
+            await context.reviewLostObject()
             do {
                 if bucket.isFailing { try await bucket.probe() }
                 if let due = try await round() {
