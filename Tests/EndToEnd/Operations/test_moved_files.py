@@ -1,17 +1,20 @@
 """Uses attachments and original emails that have moved to a real S3 server, also while it hangs."""
 import base64
 import contextlib
+import http.server
+import itertools
 import os
 import select
 import signal
 import socket
 import socketserver
 import sqlite3
+import subprocess
 import threading
 import time
 
 import pytest
-from test_object_storage import PLACE, attach, download, keys
+from test_object_storage import PLACE, attach, download, has_problem, keys
 
 from bucket import S3Server, s3
 from cluster import NODES, until
@@ -132,8 +135,8 @@ def test_an_upload_that_no_command_has_recorded_is_deleted_after_an_hour(cluster
 
 
 class Proxy(socketserver.ThreadingTCPServer):
-    """Stands before the bucket. It delays each GET by `delay` seconds, and refuses each PUT while `is_full`."""
-    daemon_threads, delay, is_full = True, 0, False
+    """Stands before the bucket. It delays each GET by `delay` seconds, refuses each PUT while `is_full`, and drips one answer if it `drips`."""
+    daemon_threads, delay, is_full, drips = True, 0, False, False
 
     class Session(socketserver.BaseRequestHandler):
         def handle(self):
@@ -141,6 +144,12 @@ class Proxy(socketserver.ThreadingTCPServer):
                 while data := (source := select.select([self.request, bucket], [], [])[0][0]).recv(1 << 16):
                     if data.startswith(b"PUT /") and self.server.is_full:
                         return self.request.sendall(b"HTTP/1.1 403 -\r\nContent-Length: 0\r\nConnection: close\r\n\r\n")
+                    if data.startswith(b"GET /") and self.server.drips:
+                        self.server.drips = False
+                        self.request.sendall(b"HTTP/1.1 200 -\r\nContent-Length: 100000\r\n\r\n")
+                        while True:  # The node hangs up.
+                            self.request.sendall(bytes(20))
+                            time.sleep(1)
                     if data.startswith(b"GET /"):
                         time.sleep(self.server.delay)
                     (self.request if source is bucket else bucket).sendall(data)
@@ -160,19 +169,24 @@ def test_a_slow_bucket_still_sends_a_full_one_still_deletes_and_a_lost_object_st
         admin, sara = Api(cluster, "admin"), Api(cluster, "sara")
         cluster.ctl("admin", "queue", "set", "default", "--address", "help@example.com")
         admin("Cluster/SetSetting", name="email-relay", value=relay.url)
-        cluster.ctl("admin", "storage", "set", PLACE, "--move-after", "1s", "--endpoint", f"http://127.0.0.1:{proxy.server_address[1]}")
+        endpoint = f"http://127.0.0.1:{proxy.server_address[1]}"
+        cluster.ctl("admin", "storage", "set", PLACE, "--move-after", "1s", "--endpoint", endpoint)
         mail = letter("Lamp", "It is dark.")
         mail.add_attachment(photo, "application", "octet-stream", filename="photo.bin")
         with_photo = cluster.ctl("sara", "intake", "email", "-", text=mail.as_string())[0]["id"]
         until("the photo and its email have moved", lambda: admin("Storage/Status")["objects"] == 4)
         photos = keys("files")
+        proxy.drips = True
         cases = [attach(sara, bytes([number])) for number in range(10)]
         until("all has moved", lambda: admin("Storage/Status")["objects"] == 14)
+        assert not proxy.drips
         assert {key[0] for key in keys("files") - photos} == {"0", "1"}
 
         # Three chunks take longer than an attempt to send may wait.
         proxy.delay = 3
         cluster.ctl("sara", "case", "forward", with_photo, "--to", "maker@kund.example", "--entry", "1", "--text", "Known?")
+        table = [word for word in cluster.command("sara", "email", "list", nodes=[1]) if word not in ("--output", "json")]
+        until("the list shows the attempt", lambda: "under way" in subprocess.check_output(table, cwd=cluster.work, text=True))
         mail, = until("the email is sent", lambda: [mail for to, mail in relay.mails if to == "maker"])
         assert [part.get_content() for part in mail.iter_attachments()] == [photo]
 
@@ -187,3 +201,34 @@ def test_a_slow_bucket_still_sends_a_full_one_still_deletes_and_a_lost_object_st
         for key in photos:
             s3("DELETE", f"backups/files/{key}")
         assert with_photo in str(sara("Customers/Export", customer="ann@kund.example", page_size=50))
+
+        # The problem of a lost object ends with a new setting, or with its file.
+        proxy.is_full = False
+        until("all has moved", lambda: admin("Storage/Status")["local_bytes"] == 0)
+        for who, *words in ("admin", "storage", "set", PLACE, "--endpoint", endpoint), ("sara", "case", "erase", with_photo, "--text", "asked for"):
+            assert download(sara, with_photo) is None
+            until("the loss is shown", lambda: "casectl backup verify" in (admin("Storage/Status")["problem"] or ""))
+            cluster.ctl(who, *words)
+            until("the problem is gone", lambda: not has_problem(admin))
+
+
+@pytest.mark.release(job="object-storage")
+def test_a_malformed_target_and_an_endless_listing_are_refused(cluster):
+    class Endless(http.server.BaseHTTPRequestHandler):
+        def do_GET(self):
+            is_listing = "list-type" in self.path
+            self.send_response(200 if is_listing else 404)
+            self.end_headers()
+            self.wfile.write(b"<IsTruncated>true</IsTruncated><Key>files/%09d</Key>" % next(pages) if is_listing else b"<Code>NoSuchKey</Code>")
+
+    def refusal(location, endpoint):
+        return admin.send("Storage/Set", {"target": {"location": location, "endpoint": endpoint, "access_key": "test"}, "secret": "s3-sesame"})[1]["message"]
+
+    cluster.start([1], "--shards", "1")
+    admin, pages = Api(cluster, "admin"), itertools.count()
+    with http.server.HTTPServer(("127.0.0.1", 0), Endless) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        endpoint = f"http://127.0.0.1:{server.server_port}"
+        assert "the endpoint must be" in refusal(PLACE, endpoint + "\0") and "write s3://" in refusal("s3:///files", endpoint)
+        assert "holds other files" in refusal(PLACE, endpoint) and next(pages) == 1
+        server.shutdown()

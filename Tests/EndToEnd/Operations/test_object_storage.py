@@ -5,6 +5,7 @@ import contextlib
 import datetime
 import hashlib
 import http.client
+import itertools
 import os
 import random
 import re
@@ -119,13 +120,14 @@ def test_files_move_to_a_bucket_that_is_checked_and_watched(cluster, server):
     for key in {*moved, "casecluster-files"} - {largest}:
         s3("PUT", f"backups/new/{key}", s3("GET", f"backups/files/{key}"))
     assert "lacks 1 of 4 objects" in str(set_bucket("s3://backups/new"))
-    s3("PUT", f"backups/new/{largest}", moved[largest][:-1])
+    s3("PUT", f"backups/new/{largest}", moved[largest])
     desk("/signin", token=admin.token)
     form = {"location": "s3://backups/new", "endpoint": os.environ["AWS_ENDPOINT_URL"], "access-key": "test", "secret": "s3-sesame"}
     page, audit = desk("/settings/storage", **form), desk("/settings/audit")
     assert "1.1 MB are in the bucket" in page and "Stop moving files" in page
     assert "changed the object storage" in audit and "sesame" not in page + audit
 
+    s3("PUT", f"backups/new/{largest}", moved[largest][:-1])
     until("the backup has the move", lambda: admin("Backups/Status")["restorable_until"] > after)
     cluster.refuses(f"the attachment scan.bin of case {with_photo} is damaged in the object storage", "admin", "backup", "verify")
     assert admin("Backups/Status")["drill"]["objects"] == 3 and keys("new") == moved.keys()
@@ -157,6 +159,9 @@ def test_an_older_rescue_file_restores_and_only_an_opened_cluster_deletes(cluste
     assert download(sara, with_photo) is None
     until("the problem is shown", lambda: has_problem(admin))
     cluster.refuses("the object storage could not be checked", "admin", "backup", "verify")
+    for api, call in itertools.product((admin, sara), ("Cluster/Status", "Directory/Me")):
+        reasons = {problem["kind"]: problem["reason"] or "" for problem in api(call)["problems"]}
+        assert [os.environ["AWS_ENDPOINT_URL"] in reasons[kind] for kind in ("object_storage", "backup")] == [api is admin] * 2
     server.start()
     until("the problem is gone", lambda: not has_problem(admin) and download(sara, with_photo) == PHOTO)
 
@@ -166,6 +171,11 @@ def test_an_older_rescue_file_restores_and_only_an_opened_cluster_deletes(cluste
     for key, content in (moved | {"casecluster-files": s3("GET", "backups/files/casecluster-files")}).items():
         s3("PUT", f"backups/new/{key}", content)
         s3("DELETE", f"backups/files/{key}")
+    first, last = sorted(moved.keys() - {erased})
+    for key, content, reason in (last, moved[last][:-1], "lacks 1 of 2 objects"), (first, bytes(len(moved[first])), f"{first} is damaged"):
+        s3("PUT", f"backups/new/{key}", content)
+        cluster.refuses(reason, "admin", "storage", "set", "s3://backups/new")
+        s3("PUT", f"backups/new/{key}", moved[key])
     cluster.ctl("admin", "storage", "set", "s3://backups/new")
     await_backup(cluster, now())
     cluster.stop(1)
@@ -173,6 +183,9 @@ def test_an_older_rescue_file_restores_and_only_an_opened_cluster_deletes(cluste
     admin, sara = restore(cluster, 2, after)
     assert download(sara, with_photo) == PHOTO and download(sara, with_scan) is None
     assert admin("Storage/Status")["deletions_waiting"] == 1 and keys("new") == moved.keys()
+    marker = s3("GET", "backups/new/casecluster-files")
+    cluster.ctl("data-2/admin", "storage", "set", "s3://backups/new", nodes=[2])
+    assert s3("GET", "backups/new/casecluster-files") == marker, "each write has a new nonce"
     admin("Backups/Open")
     until("the opened cluster deletes the object", lambda: keys("new") == moved.keys() - {erased})
     cluster.stop(2)
