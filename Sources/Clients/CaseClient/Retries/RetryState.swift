@@ -1,3 +1,4 @@
+import CaseAPI
 import NIOCore
 
 /// The retry state of a call. It is a value type, so its rules can be tested in isolation.
@@ -19,6 +20,7 @@ struct RetryState {
     private(set) var isOpen = false
     /// The last response of a server, if it told the caller to wait.
     private var limit: CaseClientError?
+    private var bucketFailures = 0
 
     init(retry: CaseRetryPolicy, ends: NIODeadline) {
         self.retry = retry
@@ -28,6 +30,9 @@ struct RetryState {
     /// Limits how often the attempt timeout doubles, to avoid overflow. At this limit, the timeout
     /// far exceeds any deadline.
     private static let doublingsMax = 16
+    /// Another node may reach the object storage. But a node has retried it before it reports a
+    /// failure, so more attempts would only keep the caller waiting.
+    private static let bucketFailuresMax = 2
 
     /// Returns the timeout of the current attempt.
     func timeout(_ first: Duration) -> TimeAmount {
@@ -47,8 +52,10 @@ struct RetryState {
             failure.outcomeUnknown = !isNeverSent
         }
         if failure.outcomeUnknown { isOpen = true }
+        let isOfBucket = failure.kind == .bucketUnavailable
+        if isOfBucket { bucketFailures += 1 }
         if failure.code != .deadlineExceeded {
-            limit = failure.code == .resourceExhausted ? failure : nil
+            limit = failure.code == .resourceExhausted || isOfBucket ? failure : nil
         }
         return failure
     }
@@ -66,6 +73,7 @@ struct RetryState {
     func mayRetry(after failure: CaseClientError) -> Bool {
         guard !failure.refused, attempts < retry.attemptsMax, givesUp.map({ $0 > .now() }) ?? true
         else { return false }
+        guard bucketFailures < Self.bucketFailuresMax else { return false }
         switch failure.code {
         case .unavailable, .deadlineExceeded: return true
         case .resourceExhausted: return failure.retryAfter != nil  // The server suggested a retry.
@@ -80,8 +88,8 @@ struct RetryState {
     /// earlier attempt had succeeded, the server would have recognized the idempotency key and
     /// returned that success again.
     ///
-    /// A read that spent its time waiting for a rate limit reports that limit, also if the deadline
-    /// cut its last attempt short.
+    /// A read that spent its time waiting for a rate limit or the object storage reports that,
+    /// also if the deadline cut its last attempt short.
     func verdict(_ failure: CaseClientError) -> CaseClientError {
         var failure = isRead && failure.code == .deadlineExceeded ? limit ?? failure : failure
         failure.attempts = attempts

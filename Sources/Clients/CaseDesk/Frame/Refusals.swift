@@ -6,7 +6,9 @@ extension Language {
     /// Returns a message for the user, based on the error's kind. The error's own message is meant
     /// for programs and logs.
     func refusal(_ error: CaseClientError, namesField: Bool = true) -> String {
-        guard let kind = error.kind else { return words(for: .damaged) }
+        guard let kind = error.kind else {
+            return words(for: error.code == .deadlineExceeded ? .outcomeUnknown : .damaged)
+        }
         let (name, isInvalid) = (error.fieldName, kind == .invalid)
         let advised = isInvalid ? advice(for: error) : nil
         let text = words(forLimitOf: error) ?? advised ?? words(for: kind)

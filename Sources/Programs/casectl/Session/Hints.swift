@@ -26,13 +26,15 @@ extension Connection {
             if error.outcomeUnknown, let key = error.idempotencyKey {
                 return ["repeat the same command with --idempotency-key \(key)"]
             }
+            // Only a node that runs names a kind.
+            guard error.kindName.isEmpty else { return [] }
             let roots = """
                 without certificates to trust, plain text was tried: pass them with --ca or \
                 CASECTL_CA; a new node writes them to casenode-data/tls/ca.pem; for a node \
                 installed as a service, use sudo
                 """
             return ["is a node running at \(settings.server)? See --server, --ca and --timeout"]
-                + (lacksRoots && error.kindName.isEmpty ? [roots] : []) + switching
+                + (lacksRoots ? [roots] : []) + switching
         case .alreadyExists:
             return [
                 error.kind == .exists
