@@ -154,7 +154,7 @@ extension DeskRoutes {
         let count = Int(file.size)
         let part = sound == nil ? nil : AudioAttachment.range(range, of: count)
         let wanted = part ?? 0..<count
-        let isPicture = type.hasPrefix("image/")
+        let isShown = type.hasPrefix("image/") && request.uri.queryParameters.get("download") == nil
         let name =
             file.fileName.addingPercentEncoding(withAllowedCharacters: .alphanumerics)
             ?? "file"
@@ -163,10 +163,10 @@ extension DeskRoutes {
             headers: [
                 .contentType: type.isEmpty ? "application/octet-stream" : type,
                 .contentDisposition:
-                    "\(isPicture ? "inline" : "attachment"); filename*=UTF-8''\(name)",
+                    "\(isShown ? "inline" : "attachment"); filename*=UTF-8''\(name)",
                 // A browser's built-in image viewer needs inline styles.
                 .contentSecurityPolicy: Self.inert
-                    + (isPicture ? "; style-src 'unsafe-inline'" : "; sandbox allow-downloads"),
+                    + (isShown ? "; style-src 'unsafe-inline'" : "; sandbox allow-downloads"),
             ],
             body: ResponseBody(contentLength: wanted.count) { [client] writer in
                 var (chunk, offset) = (first, 0)

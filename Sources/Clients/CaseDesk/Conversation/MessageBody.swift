@@ -158,9 +158,13 @@ struct MessageBody {
                 "\($0.prefix(Self.endingCharactersMax).uppercased()) · "
             }
             let size = Frame.size(UInt64(file.size))
+            // The attribute `download` would save an error page as the file. A new tab shows the
+            // error, and closes by itself if the file arrives.
+            let save: HTML = #"href="\#(address)?download=yes" target="_blank""#
+            let show: HTML = #"href="\#(address)" data-beside data-picture"#
             return """
-                <li>\(player)<a href="\(address)" \(isPicture ? "data-beside data-picture" : "download")>\(picture)<span>\(file.fileName)</span></a>
-                <a class="link" href="\(address)" download aria-label="\(t("Download \(file.fileName)"))">\(t("Download")) · \(ending ?? "")\(size)</a></li>
+                <li>\(player)<a \(isPicture ? show : save)>\(picture)<span>\(file.fileName)</span></a>
+                <a class="link" \(save) aria-label="\(t("Download \(file.fileName)"))">\(t("Download")) · \(ending ?? "")\(size)</a></li>
                 """
         }
         return #"<ul class="files">\#(items)</ul>"#
