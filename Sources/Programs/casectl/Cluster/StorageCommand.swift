@@ -24,7 +24,7 @@ struct StorageCommand: AsyncParsableCommand {
             commandName: "set",
             abstract: "Test the bucket, and start moving files there.",
             discussion:
-                "Run it again to change options or credentials. \(S3Options.credentialsHelp)"
+                "Run it again to change options or credentials. For the same location, options that you leave out keep their values; credentials don't. \(S3Options.credentialsHelp)"
         )
 
         @Argument(help: "s3://BUCKET/FOLDER.") var target: String
@@ -43,7 +43,13 @@ struct StorageCommand: AsyncParsableCommand {
 
         func run() async throws {
             try await Session.run(global) { session in
-                var request = SetStorageRequest()
+                var (request, s3) = (SetStorageRequest(), s3)
+                if let present = try await session.client.storage.status().target,
+                    present.location.split(separator: "/") == target.split(separator: "/")
+                {
+                    s3.endpoint = s3.endpoint ?? present.endpoint
+                    s3.region = s3.region ?? present.region
+                }
                 (request.target, request.secret, request.sessionToken) = s3.access(to: target)
                 request.moveAfterMs = moveAfter.flatMap { TimeSpan($0) }?.milliseconds ?? 0
                 request.acceptMissing = acceptMissing
@@ -114,12 +120,14 @@ extension StorageStatus {
     fileprivate var text: String {
         var lines = FieldLines()
         lines.add("bucket", target?.location ?? "none: run casectl storage set s3://BUCKET/FOLDER")
-        if target != nil {
+        if let target {
+            lines.add("endpoint", target.endpoint.isEmpty ? "Amazon" : target.endpoint)
+            lines.add("region", target.region)
             let age = TimeSpan(milliseconds: moveAfterMs)
             lines.add("moving", moving ? "files older than \(age)" : "stopped")
             lines.add("in the bucket", "\(TopMetrics.bytes(movedBytes)) in \(objects) objects")
         }
-        lines.add("in the shards", TopMetrics.bytes(localBytes))
+        lines.add("on the nodes", TopMetrics.bytes(localBytes))
         if deletionsWaiting > 0 { lines.add("to delete", "\(deletionsWaiting) objects") }
         if !problem.isEmpty { lines.add("PROBLEM", problem) }
         return lines.text
