@@ -44,8 +44,8 @@ enum ProblemBanner {
         case .relay where problem.reason == Problem.noSender:
             t("They are sent once an admin has given a queue an address.")
         case .relay: t("They are sent automatically once it works again.")
-        case .backup: t("Recent changes may be missing from it.")
-        case .objectStorage: t("Older attachments can't be opened until it works again.")
+        case .backup: t("A restore may lack some data.")
+        case .objectStorage: t("Some older attachments may not open.")
         case .disk: t("An admin must free some space, or nothing can be saved there.")
         case .certificate: t("An admin must renew it, or connections will fail.")
         case .nodeDown: t("You can keep working, but an admin should start it again.")

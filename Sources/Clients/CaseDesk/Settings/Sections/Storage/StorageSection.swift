@@ -19,6 +19,8 @@ extension SettingsSection {
 
 /// Sets the bucket and its credentials, and shows how much has moved there.
 struct StoragePages: SectionPages {
+    private static let age = DurationControl(units: [.days], range: .seconds(1) ... .days(3_660))
+
     let request: SettingsRequest
     let status: StorageStatus
     var form: Form
@@ -37,16 +39,23 @@ struct StoragePages: SectionPages {
     var html: HTML {
         let fields: HTML = """
             \(Frame.hidden("step", "set"))\
-            \(form.field("location", t("Location"), hint: t("An empty folder in a bucket: \("s3://BUCKET/FOLDER")"), isRequired: true, attributes: S3Fields.verbatim))\
-            \(S3Fields.html(form))\
-            <p><b>\(t("The bucket has the only copy of these files: the backup leaves them out."))</b></p>
+            \(form.field("location", t("Location"), hint: locationHint, isRequired: true, attributes: S3Fields.verbatim))\
+            \(S3Fields.html(form))
             """
         let submit = status.moving ? t("Save") : t("Start moving files")
         let content: HTML = """
+            <p><b>\(t("The bucket has the only copy of these files: the backup leaves them out."))</b></p>\
             \(status.target.map { progress(at: $0.location) })\
             \(form.html(action: url(), key: key, submit: submit, attributes: "data-plain", fields))
             """
         return SettingsPage(request: request, notice: notice, content: content).html
+    }
+
+    private var locationHint: String {
+        let pattern = "s3://BUCKET/FOLDER"
+        return status.target == nil
+            ? t("An empty folder in a bucket: \(pattern)")
+            : t("The present folder, or a full copy of it: \(pattern)")
     }
 
     private func progress(at location: String) -> HTML {
@@ -55,13 +64,16 @@ struct StoragePages: SectionPages {
             status.problem.isEmpty
             ? nil
             : SettingsPage.failure(t("The object storage has a problem"), because: status.problem)
+        let age = Self.age.words(for: "\(TimeSpan(milliseconds: status.moveAfterMs))", t)
+        let when: HTML? =
+            status.moving ? #"<p>\#(t("Files move to the bucket after \(age)."))</p>"# : nil
         let stop: HTML =
             status.moving
             ? SettingsPage.button(t("Stop moving files"), action: url(), ["step": "stop"])
             : #"<p class="soft">\#(t("No more files move. Those in the bucket can still be opened."))</p>"#
         return """
             <section class="card"><h2 translate="no">\(location)</h2>\
-            <p>\(t("\(moved) are in the bucket, and \(local) on the nodes."))</p>\(failure)\(stop)</section>
+            <p>\(t("\(moved) are in the bucket, and \(local) on the nodes."))</p>\(when)\(failure)\(stop)</section>
             """
     }
 
@@ -79,7 +91,8 @@ struct StoragePages: SectionPages {
         page.form = Form(calls.t, typed)
         let (t, location) = (calls.t, page.form.required("location"))
         if !location.hasPrefix("s3://") {
-            page.form.reject("location", t("An empty folder in a bucket: \("s3://BUCKET/FOLDER")"))
+            let hint = page.locationHint
+            page.form.reject("location", hint)
         }
         let (target, secret) = S3Fields.read(&page.form, location: location)
         guard page.form.isValid else { return Response(page.html, status: status) }
@@ -106,9 +119,16 @@ struct StoragePages: SectionPages {
         let words = AuditDescriptions(
             subject: "storage",
             sentence: { $0.t.markup("\($0.who) changed the object storage.") },
-            details: {
-                AuditDescriptions.Details(labels: [AuditLabel("location", $0.t("Location"))])
-            }
+            details: { calls in
+                let t = calls.t
+                return AuditDescriptions.Details(labels: [
+                    AuditLabel("location", t("Location")), AuditLabel("endpoint", t("Server")),
+                    AuditLabel("region", t("Region")), AuditLabel("access_key", t("Access key ID")),
+                    AuditLabel("move_after", t("Move files after"), age),
+                    AuditLabel("moving", t("Move files"), Toggle()),
+                ])
+            },
+            showsValues: { _ in true }
         )
         return [words]
     }
