@@ -12,6 +12,7 @@ import re
 import shutil
 import signal
 import time
+import urllib.error
 import urllib.parse
 import urllib.request
 
@@ -19,7 +20,7 @@ import pytest
 from test_damage import await_backup
 
 from bucket import S3Server, s3
-from cluster import DESK, NODES, OPERATIONS, SEED, until
+from cluster import DESK, NODES, OPERATIONS, SEED, Refused, until
 from crm import Api
 
 PLACE = "s3://backups/files"
@@ -89,17 +90,23 @@ def has_problem(admin):
     return any(problem["kind"] == "object_storage" for problem in admin("Cluster/Status")["problems"])
 
 
-def test_files_move_to_a_bucket_that_is_checked_and_watched(cluster, server):
-    def set_bucket(location, **fields):
-        target = {"location": location, "endpoint": os.environ["AWS_ENDPOINT_URL"], "access_key": "test"}
-        return admin.send("Storage/Set", {"target": target, "secret": "s3-sesame"} | fields)[1]
-
+def open_desk(cluster, api):
+    """Signs in, and returns a function that gets a page, or posts a form to it."""
     def desk(path, **form):
         request = urllib.request.Request(f"http://{cluster.address(1, DESK)}{path}", urllib.parse.urlencode(form).encode() or None,
                                          {"Sec-Fetch-Site": "same-origin"})
         return browser.open(request).read().decode()
 
     browser = urllib.request.build_opener(urllib.request.HTTPCookieProcessor())
+    desk("/signin", token=api.token)
+    return desk
+
+
+def test_files_move_to_a_bucket_that_is_checked_and_watched(cluster, server):
+    def set_bucket(location, **fields):
+        target = {"location": location, "endpoint": os.environ["AWS_ENDPOINT_URL"], "access_key": "test"}
+        return admin.send("Storage/Set", {"target": target, "secret": "s3-sesame"} | fields)[1]
+
     admin, sara = start(cluster)
     with_photo, with_scan = attach(sara, PHOTO), attach(sara, SCAN)
     mailed = cluster.ctl("sara", "intake", "email", "-", text=EMAIL.decode())[0]["id"]
@@ -121,7 +128,7 @@ def test_files_move_to_a_bucket_that_is_checked_and_watched(cluster, server):
         s3("PUT", f"backups/new/{key}", s3("GET", f"backups/files/{key}"))
     assert "lacks 1 of 4 objects" in str(set_bucket("s3://backups/new"))
     s3("PUT", f"backups/new/{largest}", moved[largest])
-    desk("/signin", token=admin.token)
+    desk = open_desk(cluster, admin)
     form = {"location": "s3://backups/new", "endpoint": os.environ["AWS_ENDPOINT_URL"], "access-key": "test", "secret": "s3-sesame"}
     page, audit = desk("/settings/storage", **form), desk("/settings/audit")
     assert "1.1 MB are in the bucket" in page and "Stop moving files" in page
@@ -137,6 +144,41 @@ def test_files_move_to_a_bucket_that_is_checked_and_watched(cluster, server):
     until("the problem is shown", lambda: has_problem(admin))
     metrics = f"http://{cluster.address(1, OPERATIONS)}/metrics"
     until("the metric shows it", lambda: b"object_storage_failing 1" in urllib.request.urlopen(metrics).read())
+
+
+@pytest.mark.release(job="object-storage")
+def test_the_desk_and_casectl_explain_the_setting_and_an_outage(cluster, server, monkeypatch):
+    admin, sara = start(cluster)
+    case, desk, saras_desk = attach(sara, SCAN), open_desk(cluster, admin), open_desk(cluster, sara)
+    assert "An empty folder" in desk("/settings/storage")
+    move(cluster, admin)
+    assert PLACE in desk("/settings/audit")
+    await_backup(cluster, now())
+
+    endpoint = os.environ["AWS_ENDPOINT_URL"]
+    monkeypatch.delenv("AWS_ENDPOINT_URL")
+    cluster.ctl("admin", "storage", "set", PLACE, "--move-after", "2m")
+    status = cluster.run(*["table" if word == "json" else word for word in cluster.command("admin", "storage", "status", nodes=[1])])
+    assert endpoint in status and "older than 2m" in status and "on the nodes" in status
+    page, audit = desk("/settings/storage"), desk("/settings/audit")
+    assert "Files move to the bucket after 2 minutes." in page and "An empty folder" not in page
+    assert page.index("the only copy") < page.index("are in the bucket")
+    assert "<del>1 second</del> <ins>2 minutes</ins>" in audit and "move_after" not in audit
+
+    # A browser saves even an error page if the link has the attribute `download`.
+    link = f"/cases/{case}/entries/1/attachments/1?download=yes"
+    assert saras_desk(f"/desk/all/{case}").count(f'href="{link}" target="_blank"') == 2 and saras_desk(link) == SCAN.decode()
+    server.kill()
+    began = time.monotonic()
+    with pytest.raises(urllib.error.HTTPError) as failure:
+        saras_desk(link)
+    assert "Older files can" in failure.value.read().decode() and time.monotonic() - began < 8
+    with pytest.raises(Refused, match="bucket-unavailable") as failure:
+        cluster.ctl("sara", "case", "attachment", case, "1", nodes=[1])
+    assert "is a node running" not in str(failure.value)
+    cluster.refuses("the object storage could not be checked", "admin", "backup", "verify")
+    banners = "Some older attachments may not open.", "A restore may lack some data."
+    until("the banners are shown", lambda: all(banner in desk("/settings/storage") for banner in banners))
 
 
 @pytest.mark.release(job="object-storage")
