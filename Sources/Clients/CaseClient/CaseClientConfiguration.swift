@@ -23,9 +23,9 @@ public struct CaseClientConfiguration: Sendable {
     /// result.
     public var attemptDeadline: Duration
 
-    /// How long a call keeps trying while no node accepts a connection. Default: nil, which waits
+    /// How long a call keeps trying while every connection is refused. Default: nil, which waits
     /// until `deadline` so that nodes have time to restart. Interactive programs may want to fail
-    /// sooner.
+    /// sooner. A connection that is only slow has until `deadline`.
     public var unreachableDeadline: Duration?
 
     /// When and how often to try again. Default: `CaseRetryPolicy()`.

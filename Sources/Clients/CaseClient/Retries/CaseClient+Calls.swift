@@ -139,7 +139,6 @@ extension CaseClient {
         guard !Task.isCancelled else { throw .cancelled }
         state.attempts += 1
         var ends = min(state.ends, .now() + state.timeout(configuration.attemptDeadline))
-        if let givesUp = state.givesUp { ends = min(ends, max(givesUp, .now())) }
         if state.isSlow { ends = state.ends }
         let answer: RPCReply
         do {

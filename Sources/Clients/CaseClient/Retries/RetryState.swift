@@ -14,7 +14,8 @@ struct RetryState {
     var isSlow = false
     /// True if the call changes nothing, so that its outcome is never unknown.
     var isRead = false
-    /// The deadline for connecting to any node. Nil once a connection has succeeded.
+    /// When to stop trying nodes that refuse connections. Nil once a connection has succeeded or
+    /// was only slow, as to a busy or distant node.
     var givesUp: NIODeadline?
     /// True if an earlier attempt may have taken effect, or still may.
     private(set) var isOpen = false
@@ -47,7 +48,7 @@ struct RetryState {
         isNeverSent: Bool = false
     ) -> CaseClientError {
         var failure = failure
-        if !isNeverSent { givesUp = nil }
+        if !isNeverSent || failure.code == .deadlineExceeded { givesUp = nil }
         if failure.kindName.isEmpty, Self.isSilence(failure.code) {
             failure.outcomeUnknown = !isNeverSent
         }

@@ -4,7 +4,7 @@ import Translations
 
 /// The client and the output settings for one run of a command.
 struct Session: Sendable {
-    /// How long a node may be unreachable before a command fails. It is short because a user is
+    /// How long nodes may refuse connections before a command fails. It is short because a user is
     /// waiting at the prompt.
     private static let unreachableDeadline = Duration.milliseconds(800)
 

@@ -68,6 +68,18 @@ import Testing
         #expect(trial.verdict(late).code == .deadlineExceeded)
     }
 
+    @Test func onlyRefusedConnectionsEndACallEarly() {
+        var trial = RetryState(retry: CaseRetryPolicy(), ends: .distantFuture)
+        trial.givesUp = .distantPast
+        let refused = CaseClientError(code: .unavailable, kind: "", message: "")
+        _ = trial.note(refused, isNeverSent: true)
+        #expect(!trial.mayRetry(after: refused))
+        let slow = CaseClientError(code: .deadlineExceeded, kind: "", message: "")
+        _ = trial.note(slow, isNeverSent: true)
+        #expect(trial.mayRetry(after: slow))
+        #expect(trial.mayRetry(after: refused), "the slow node may still answer")
+    }
+
     @Test func leaderHintIsIgnoredAfterAnUnknownOutcome() {
         let trial = RetryState(retry: CaseRetryPolicy(), ends: .distantFuture)
         var failure = CaseClientError(code: .unavailable, kind: "not-leader", message: "")
