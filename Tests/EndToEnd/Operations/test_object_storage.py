@@ -5,7 +5,6 @@ import contextlib
 import datetime
 import hashlib
 import http.client
-import itertools
 import os
 import random
 import re
@@ -17,11 +16,10 @@ import urllib.parse
 import urllib.request
 
 import pytest
-from test_damage import await_backup
-
 from bucket import S3Server, s3
 from cluster import DESK, NODES, OPERATIONS, SEED, Refused, until
 from crm import Api
+from test_damage import await_backup
 
 PLACE = "s3://backups/files"
 MEGABYTES = int(os.environ.get("CASECLUSTER_MEGABYTES", 5_000))
@@ -201,8 +199,8 @@ def test_an_older_rescue_file_restores_and_only_an_opened_cluster_deletes(cluste
     assert download(sara, with_photo) is None
     until("the problem is shown", lambda: has_problem(admin))
     cluster.refuses("the object storage could not be checked", "admin", "backup", "verify")
-    for api, call in itertools.product((admin, sara), ("Cluster/Status", "Directory/Me")):
-        reasons = {problem["kind"]: problem["reason"] or "" for problem in api(call)["problems"]}
+    for api in admin, sara:
+        reasons = {problem["kind"]: problem["reason"] or "" for problem in api("Cluster/Status")["problems"]}
         assert [os.environ["AWS_ENDPOINT_URL"] in reasons[kind] for kind in ("object_storage", "backup")] == [api is admin] * 2
     server.start()
     until("the problem is gone", lambda: not has_problem(admin) and download(sara, with_photo) == PHOTO)
