@@ -65,7 +65,7 @@ import Testing
         .release,
         arguments: [
             UInt64(231_139_045), 243_951_926, 969_339_521, 1_026_989_721, 318_024_680, 978,
-            902_092_033, 406_600_583, 424_704_527,
+            902_092_033, 406_600_583, 424_704_527, 20_261_251,
         ]
     )
     func theSimulatorsOwnRegressionSeedsPass(seed: UInt64) throws {

@@ -432,27 +432,6 @@ final class NodeProcess: @unchecked Sendable {
         }
     }
 
-    /// Reads a shard linearizably, whichever node leads it. Replies with nil if the read fails.
-    private func readDispatch(
-        _ shard: ShardID,
-        _ cursor: DispatchCursor,
-        _ reply: @escaping @Sendable (DispatchPage?) -> Void
-    ) {
-        let group = shards[Int(shard.rawValue)]
-        group.grantRead { [weak self] grant in
-            guard let self, case .here = grant, let machine = group.local?.machine.machine else {
-                return reply(nil)
-            }
-            reply(
-                onStore { () throws(StoreError) in
-                    try machine.read { reader throws(StoreError) in
-                        try reader.dispatch(from: cursor)
-                    }
-                }
-            )
-        }
-    }
-
     /// Runs a store read. A failure terminates the process.
     func onStore<Value>(_ body: () throws(StoreError) -> Value) -> Value? {
         do {

@@ -49,7 +49,7 @@ final class SimulatedPeers: PeerTransport, PeerClient, @unchecked Sendable {
 
     /// Sends a request to another node and calls `reply` exactly once. On timeout, `reply` receives
     /// the fallback value `late`.
-    private func ask<Answer: Sendable>(
+    func ask<Answer: Sendable>(
         _ node: NodeID,
         within time: TimeAmount,
         late: Answer,
@@ -117,8 +117,8 @@ final class SimulatedPeers: PeerTransport, PeerClient, @unchecked Sendable {
         )
     }
 
-    /// Sends a read to another node. Only the system group is supported, because the simulation
-    /// never forwards shard reads.
+    /// Sends a read to another node. Only the system group is supported, because simulated clients
+    /// read a shard on a node that has it.
     func read(
         _ question: [UInt8],
         group: GroupID,

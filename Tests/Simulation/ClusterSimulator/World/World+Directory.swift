@@ -43,7 +43,9 @@ extension World {
     /// Describes cases that wait although an agent could take them. Nil if there are none.
     var undispatched: String? {
         guard options.givesCasesOut else { return nil }
-        let lanes = nodes.compactMap { $0.process?.coordinator?.dispatchStatus }.flatMap(\.lanes)
+        let statuses = nodes.compactMap { $0.process?.coordinator?.dispatchStatus }
+        guard !statuses.isEmpty else { return "no coordinator has read all shards" }
+        let lanes = statuses.flatMap(\.lanes)
         return lanes.first { $0.obstacle == nil || $0.obstacle == .declined }.map {
             "\($0.waiting) cases wait for nothing"
         }
