@@ -16,7 +16,7 @@ ISOLATED = ["unshare", "--net", "--pid", "--mount-proc", "--kill-child", "sh", "
 def isolated(test):
     """Runs a test whose one parameter is `name` in a second pytest, with ports, mounts and processes of its own. Needs root."""
     def outside(request, name):
-        run_script(*ISOLATED, sys.executable, "-m", "pytest", "-m", "", f"{request.path}::{request.node.name}", TMPDIR="/dev/shm", IS_ISOLATED="1")
+        run_script(*ISOLATED, sys.executable, "-m", "pytest", "-rP", "-m", "", f"{request.path}::{request.node.name}", TMPDIR="/dev/shm", IS_ISOLATED="1")
     return test if "IS_ISOLATED" in os.environ else outside
 
 
