@@ -86,6 +86,11 @@ def desk(cluster):
     return Desk(cluster)
 
 
+def test_a_malformed_case_id_is_refused_by_its_field(desk):
+    status, answer = desk.api.send("Imports/AddEmail", {"email": base64.b64encode(bytes(old(1, "ann", HELP, "Dark"))).decode(), "thread_case_id": "?"})
+    assert (status, answer["field"]) == (400, "thread_case_id") and not desk.cases()
+
+
 def test_an_mbox_and_a_maildir_become_threads_that_only_their_customers_read(desk, relay):
     work = desk.cluster.work
     desk.cluster.ctl("admin", "settings", "set", "email-relay", relay.url)

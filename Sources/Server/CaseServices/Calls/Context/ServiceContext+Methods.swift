@@ -100,6 +100,8 @@ extension ServiceContext {
                     reply.complete(try await handler(request, actor, reply))
                 } catch let error as WireError {
                     reply.fail(RPCStatus(error))
+                } catch let error as RequestError {
+                    reply.fail(RPCStatus(WireError(error)))
                 } catch {
                     reply.fail(RPCStatus(outcomeOf: error))
                 }
@@ -119,6 +121,8 @@ extension ServiceContext {
                 return try await handler(request, call)
             } catch let error as WireError {
                 throw RPCStatus(error)
+            } catch let error as RequestError {
+                throw RPCStatus(WireError(error))
             }
         }
     }
