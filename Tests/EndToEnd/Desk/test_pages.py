@@ -129,7 +129,8 @@ def pages(page, node, *starts):
 @pytest.mark.parametrize(("looks", "runs_axe"), [
     pytest.param([(390, "dark")], False, id="narrow"),
     # axe takes a second for each page and look.
-    pytest.param(list(itertools.product((390, 1024, 1440), ("light", "dark"))), True, id="all", marks=pytest.mark.release(job="desk")),
+    pytest.param(list(itertools.product((390, 1024, 1440), ("light", "dark"))), True, id="all",
+                 marks=[pytest.mark.release(job="desk"), pytest.mark.timeout(1_800)]),
 ])
 def test_every_page_is_translated_accessible_and_fits_the_window(node, browser, company, looks, runs_axe, request):
     folder, axe, faults, paths = request.config.getoption("pictures"), Axe(), collections.defaultdict(list), []
