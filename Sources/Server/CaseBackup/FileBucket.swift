@@ -58,7 +58,7 @@ package struct FileBucket: Sendable {
 
     /// Counts the objects that a folder lacks, or lists with a wrong size. It also reads the first of
     /// the others, and throws `Damage` if that was changed.
-    /// - Parameter sizes: the bytes of each file part, or nil if unknown, by its object's full name.
+    /// `sizes` has the bytes of each file part, or nil if unknown, by its object's full name.
     package func countLacking(_ sizes: [String: UInt64?], in folder: String) throws -> Int {
         var lacking = sizes
         var sample: (name: String, size: UInt64)?

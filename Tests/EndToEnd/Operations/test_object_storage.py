@@ -16,10 +16,11 @@ import urllib.parse
 import urllib.request
 
 import pytest
+from test_damage import await_backup
+
 from bucket import S3Server, s3
 from cluster import DESK, NODES, OPERATIONS, SEED, Refused, until
 from crm import Api
-from test_damage import await_backup
 
 PLACE = "s3://backups/files"
 MEGABYTES = int(os.environ.get("CASECLUSTER_MEGABYTES", 5_000))
