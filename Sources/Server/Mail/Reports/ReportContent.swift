@@ -20,6 +20,8 @@ struct ReportContent {
     /// The maximum number of header blocks to read. Some mail servers put several copies of the
     /// bounced email into one report.
     private static let headersMax = 16
+    /// The maximum number of fields of one name to read. A header block rarely has more than one.
+    private static let fieldsMax = 4 * headersMax
 
     init(_ root: MIMENode, text: String, subject: String, body: ArraySlice<UInt8>) {
         read(text, isText: true)
@@ -126,9 +128,10 @@ struct ReportContent {
 
     // MARK: Its words
 
-    /// Returns the values of all fields called `name`, which must be lowercase.
+    /// Returns the values of the first fields called `name`, which must be lowercase.
     func fields(_ name: String) -> [[UInt8]] {
-        headers.flatMap { $0.all(name) }.filter { WorkBudget.pay(.splitByte, times: $0.count) }
+        headers.flatMap { $0.all(name) }.prefix(Self.fieldsMax)
+            .filter { WorkBudget.pay(.splitByte, times: $0.count) }
     }
 
     private func texts(_ name: String) -> [String] {
