@@ -159,12 +159,19 @@ extension RPCRouter {
     }
 }
 
+/// An error that a handler may throw, because it is meant for the caller.
+package protocol CallerError: Error {
+    var status: RPCStatus { get }
+}
+
 extension RPCStatus {
     /// Converts a handler's error to the status for the caller. Unexpected errors become INTERNAL
     /// without details, because they may contain data that the caller must not see.
     package init(outcomeOf error: any Error) {
         if let status = error as? RPCStatus {
             self = status
+        } else if let error = error as? any CallerError {
+            self = error.status
         } else if error is CancellationError {
             self.init(.cancelled, "cancelled")
         } else {

@@ -98,10 +98,6 @@ extension ServiceContext {
                 do {
                     let actor = try await authenticated(reply.context, asAdmin: false)
                     reply.complete(try await handler(request, actor, reply))
-                } catch let error as WireError {
-                    reply.fail(RPCStatus(error))
-                } catch let error as RequestError {
-                    reply.fail(RPCStatus(WireError(error)))
                 } catch {
                     reply.fail(RPCStatus(outcomeOf: error))
                 }
@@ -116,15 +112,7 @@ extension ServiceContext {
         _ method: ProtocolMethod<Request, Response>,
         _ handler: @escaping @Sendable (Request, RPCContext) async throws -> Response
     ) {
-        router.unary(method) { (request, call: RPCContext) in
-            do {
-                return try await handler(request, call)
-            } catch let error as WireError {
-                throw RPCStatus(error)
-            } catch let error as RequestError {
-                throw RPCStatus(WireError(error))
-            }
-        }
+        router.unary(method, waiting: handler)
     }
 
     /// Like `serve`, but only admins may call the method. The local directory is brought up to date

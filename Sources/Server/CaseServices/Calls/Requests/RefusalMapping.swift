@@ -1,6 +1,7 @@
 import CaseModel
 import Primitives
 import RPC
+import RPCServer
 
 /// An error as sent to clients: a gRPC status code, a human-readable message and machine-readable
 /// details.
@@ -66,6 +67,14 @@ package struct WireError: Error, Sendable, CustomStringConvertible {
         /// The token is missing or invalid.
         package static let unauthenticated = 16
     }
+}
+
+extension WireError: CallerError {
+    package var status: RPCStatus { RPCStatus(self) }
+}
+
+extension RequestError: CallerError {
+    package var status: RPCStatus { WireError(self).status }
 }
 
 extension WireError {

@@ -203,8 +203,6 @@ struct BulkService: Sendable {
             (result.caseID, result.outcome) = (given.caseIDText, .done)
             result.receipt = try await reply.part(cases.execute, request)
             return result
-        } catch let error as WireError {
-            return BulkCaseResult(given.caseIDText, RPCStatus(error))
         } catch {
             return BulkCaseResult(given.caseIDText, RPCStatus(outcomeOf: error))
         }

@@ -36,8 +36,6 @@ struct DeskService: Sendable {
                         ($0.opened, $0.views) = (page.opened, page.views)
                     }
                 )
-            } catch let error as WireError {
-                reply.fail(RPCStatus(error))
             } catch {
                 reply.fail(RPCStatus(outcomeOf: error))
             }

@@ -92,8 +92,6 @@ final class WatchService: ShardListener {
                 let resolver = CaseNumberResolver(context: context)
                 let resolved = try await resolver.resolving(request, for: call.context)
                 try begin(call, resolved, actor)
-            } catch let error as WireError {
-                call.writer.finish(RPCStatus(error))
             } catch {
                 call.writer.finish(RPCStatus(outcomeOf: error))
             }
