@@ -37,18 +37,6 @@ package final class ClockExchange: Sendable {
         var hears: Set<NodeID>
     }
 
-    /// One poll of all peers' clocks. The comparison waits for the last response, so that old and
-    /// new readings are not mixed. Otherwise, if all clocks jumped together, the local clock would
-    /// appear to be wrong.
-    private final class Round: Sendable {
-        private let waiting: Atomic<Int>
-
-        init(of count: Int) { waiting = Atomic(count) }
-
-        /// - Returns: Whether this was the round's last outstanding response.
-        func isOver() -> Bool { waiting.subtract(1, ordering: .relaxed).newValue == 0 }
-    }
-
     private let node: NodeID
     private let peers: any PeerClient
     private let system: any SystemGroupMachine
@@ -134,7 +122,9 @@ package final class ClockExchange: Sendable {
 
     private func poll() {
         let others = peers.peers
-        let round = Round(of: others.count)
+        // The comparison waits for the last response, so that old and new readings are not mixed.
+        // Otherwise, if all clocks jumped together, the local clock would appear to be wrong.
+        let round = Countdown(others.count)
         for peer in others {
             peers.probe(at: peer, within: .milliseconds(Self.milliseconds)) { [weak self] probe in
                 guard let self else { return }
@@ -152,7 +142,7 @@ package final class ClockExchange: Sendable {
                         )
                     )
                 }
-                if round.isOver() || !state.withLock({ $0.hasCompared }) { evaluate() }
+                if round.isLast() || !state.withLock({ $0.hasCompared }) { evaluate() }
             }
         }
     }

@@ -37,10 +37,15 @@ package final class PeerLink: Sendable {
         /// Whether outgoing messages are queued rather than dropped. True while the link is open or
         /// connecting.
         var isGathering = false
+        /// The calls of `holdHeartbeats` that are not released yet.
+        var holds = 0
         /// The total number of bytes sent over this link. `opened` counts how often the link was
         /// opened.
         var sentBytes: UInt64 = 0
         var opened: UInt64 = 0
+
+        /// Returns whether the caller must schedule the next frame.
+        mutating func schedule() -> Bool { isOpen && !exchange(&isScheduled, with: true) }
     }
 
     package let peer: NodeID
@@ -49,6 +54,7 @@ package final class PeerLink: Sendable {
     private let eventLoop: any EventLoop
     private let logger: Logger
     private let onRemoved: @Sendable () -> Void
+    private let onFailure: @Sendable () -> Void
     private let linkClient: RPCClient
     private let callClient: RPCClient
     private let shared = Mutex(Shared())
@@ -56,7 +62,7 @@ package final class PeerLink: Sendable {
 
     /// `targets` are the addresses to try, each with the name expected in the peer's certificate.
     /// `address` is the peer's registered address. `onRemoved` is called whenever the peer reports
-    /// that this node was removed from the cluster.
+    /// that this node was removed from the cluster, and `onFailure` whenever the link or an attempt fails.
     package init(
         to peer: NodeID,
         address: String,
@@ -65,7 +71,8 @@ package final class PeerLink: Sendable {
         tls: TLSContext,
         eventLoop: any EventLoop,
         logger: Logger,
-        onRemoved: @escaping @Sendable () -> Void
+        onRemoved: @escaping @Sendable () -> Void,
+        onFailure: @escaping @Sendable () -> Void
     ) {
         self.peer = peer
         self.address = address
@@ -73,6 +80,7 @@ package final class PeerLink: Sendable {
         self.eventLoop = eventLoop
         self.logger = logger
         self.onRemoved = onRemoved
+        self.onFailure = onFailure
         var configuration = RPCClient.Configuration(targets: targets, tls: tls)
         configuration.http2 = PeerLimits.http2
         configuration.rpc = PeerLimits.rpc
@@ -98,16 +106,26 @@ package final class PeerLink: Sendable {
     package func start() { eventLoop.execute { [self] in connect() } }
 
     /// Queues a message for the next frame. Drops it if the outbox is full or the link is down.
-    package func send(_ message: [UInt8], isBulk: Bool) {
+    /// - Parameter mayWait: whether `holdHeartbeats` applies to the message.
+    package func send(_ message: [UInt8], isBulk: Bool, mayWait: Bool) {
         let mustSchedule = shared.withLock { shared in
             shared.outbox.add(message, isBulk: isBulk)
             guard shared.isGathering else {
                 shared.outbox.clear()
                 return false
             }
-            guard shared.isOpen, !shared.isScheduled else { return false }
-            shared.isScheduled = true
-            return true
+            return (!mayWait || shared.holds == 0) && shared.schedule()
+        }
+        if mustSchedule { eventLoop.execute { [self] in flush() } }
+    }
+
+    /// Keeps heartbeats queued until `releaseHeartbeats`, or until another message is sent.
+    func holdHeartbeats() { shared.withLock { $0.holds += 1 } }
+
+    func releaseHeartbeats() {
+        let mustSchedule = shared.withLock { shared in
+            shared.holds -= 1
+            return shared.schedule()
         }
         if mustSchedule { eventLoop.execute { [self] in flush() } }
     }
@@ -237,6 +255,7 @@ package final class PeerLink: Sendable {
             )
         }
         state.value.lastReason = reason
+        onFailure()
         let doublings = min(state.value.failures - 1, 8)
         let pause = min(
             PeerLimits.reconnectMillisecondsMax,

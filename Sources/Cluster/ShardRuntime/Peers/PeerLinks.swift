@@ -17,6 +17,8 @@ package final class PeerLinks: PeerTransport {
     }
 
     package let handshake: PeerHandshake
+    /// Called on a link's event loop whenever it breaks or fails to connect.
+    package let onLinkFailure = Callback<@Sendable () -> Void>()
     private let configured: Mutex<[NodeID: String]>
     private let tls: TLSContext
     private let group: any EventLoopGroup
@@ -78,8 +80,10 @@ package final class PeerLinks: PeerTransport {
                     handshake: handshake,
                     tls: tls,
                     eventLoop: group.next(),
-                    logger: logger
-                ) { [weak self] in self?.removed() }
+                    logger: logger,
+                    onRemoved: { [weak self] in self?.removed() },
+                    onFailure: { [onLinkFailure] in onLinkFailure.value?() }
+                )
                 state.links[node] = link
                 started.append(link)
             }
@@ -173,6 +177,14 @@ package final class PeerLinks: PeerTransport {
         }
     }
 
+    /// Keeps heartbeats and their responses queued, so that they share a frame.
+    /// - Returns: The function that sends them. Call it once.
+    package func holdHeartbeats() -> @Sendable () -> Void {
+        let links = state.withLock { $0.links.values }
+        for link in links { link.holdHeartbeats() }
+        return { for link in links { link.releaseHeartbeats() } }
+    }
+
     package func stop() async {
         let links = state.withLock { state in
             state.isStopped = true
@@ -189,7 +201,11 @@ package final class PeerLinks: PeerTransport {
         for message in messages {
             guard let link = link(message.to) else { continue }
             let isBulk = message.entries.contains { !$0.payload.isEmpty }
-            link.send(PeerBatch.encode(message, group: group), isBulk: isBulk)
+            link.send(
+                PeerBatch.encode(message, group: group),
+                isBulk: isBulk,
+                mayWait: message.isPlainHeartbeat
+            )
         }
     }
 

@@ -45,11 +45,8 @@ extension ReplicaHost {
     /// new. The response to a heartbeat then shares a frame with this node's own heartbeats.
     /// - Returns: False if the message must be handled now.
     func postpone(_ message: Message) -> Bool {
+        guard message.isPlainHeartbeat else { return false }
         let isHeartbeat = message.kind == .heartbeat
-        // A context means that reads wait for the response.
-        guard isHeartbeat || message.kind == .heartbeatResponse, message.context.isEmpty else {
-            return false
-        }
         let now = monotonic
         let isPostponed = inbox.withLock { inbox in
             guard let position = inbox.restingAt, message.term == position.term else {
@@ -64,5 +61,12 @@ extension ReplicaHost {
         }
         if isPostponed, isHeartbeat { noteLeaderContact(at: now, committed: message.index) }
         return isPostponed
+    }
+}
+
+extension Message {
+    /// Whether this is a heartbeat or its response, and has no context, for which reads would wait.
+    var isPlainHeartbeat: Bool {
+        (kind == .heartbeat || kind == .heartbeatResponse) && context.isEmpty
     }
 }

@@ -4,8 +4,8 @@ import Synchronization
 
 /// Ticks all replicas of a node from a single timer.
 ///
-/// The heartbeats of all groups are therefore sent together, in one frame per peer. While all
-/// replicas rest, the timer skips the ticks between two heartbeats.
+/// The heartbeats of all groups are therefore sent together. While all replicas rest, they share
+/// one frame per peer, and the timer skips the ticks between two heartbeats.
 package final class ReplicaTicker: Sendable {
     /// The length of a tick.
     ///
@@ -29,11 +29,15 @@ package final class ReplicaTicker: Sendable {
 
     private struct State {
         var replicas: [ReplicaLink] = []
+        /// The replicas' event loops, each once.
+        var loops: [any EventLoop] = []
         var ticks = 0
         /// The monotonic time of the last tick, if all replicas were resting then.
         var asleepSince: Int64?
     }
 
+    /// Holds back the heartbeats, and returns the function that sends them. Unset on a single node.
+    package let holdHeartbeats = Callback<@Sendable () -> @Sendable () -> Void>()
     private let timer: AlignedTimer
     private let state = Mutex(State())
 
@@ -52,7 +56,12 @@ package final class ReplicaTicker: Sendable {
     /// Starts delivering ticks to a replica.
     package func add<Machine: StateMachine>(_ replica: ReplicaHost<Machine>) {
         replica.ports.link.whenWoken { [timer] in timer.fire(within: Self.milliseconds) }
-        state.withLock { $0.replicas.append(replica.ports.link) }
+        state.withLock { state in
+            state.replicas.append(replica.ports.link)
+            if !state.loops.contains(where: { $0 === replica.eventLoop }) {
+                state.loops.append(replica.eventLoop)
+            }
+        }
         timer.fire(within: Self.milliseconds)
     }
 
@@ -72,7 +81,7 @@ package final class ReplicaTicker: Sendable {
     /// - Returns: The milliseconds between ticks from now on.
     private func tick() -> Int64 {
         let now = SystemClock.monotonicMilliseconds()
-        let (replicas, number, allRest) = state.withLock { state in
+        let (replicas, loops, number, allRest) = state.withLock { state in
             let allRest = state.replicas.allSatisfy(\.isResting)
             if !allRest { state.replicas.removeAll(where: \.isCut) }
             let beat = Self.beat(after: state.ticks)
@@ -83,9 +92,17 @@ package final class ReplicaTicker: Sendable {
                 state.ticks += 1
             }
             state.asleepSince = allRest ? now : nil
-            return (state.replicas, state.ticks, allRest)
+            return (state.replicas, state.loops, state.ticks, allRest)
         }
+        let release = allRest ? holdHeartbeats.value?() : nil
         for replica in replicas { replica.tick(number) }
+        if let release {
+            // Each loop would otherwise send its own frames, and each frame wakes a peer.
+            let waiting = Countdown(loops.count + 1)
+            let finish: @Sendable () -> Void = { if waiting.isLast() { release() } }
+            for loop in loops { loop.execute(finish) }
+            finish()
+        }
         return allRest ? Int64(Self.heartbeatTicks) * Self.milliseconds : Self.milliseconds
     }
 }

@@ -21,6 +21,8 @@ final class Admission: Sendable {
     private static let admitPath = "/casecluster.node.Admission/Admit"
     /// The pause between two rounds of greetings.
     private static let interval = Duration.milliseconds(500)
+    /// The interval at which the secret's file is read while no node is missing.
+    private static let restInterval = Duration.seconds(5)
     /// A node listens this long before it founds, so that members whom `--peers` does not name can
     /// greet it.
     private static let foundingDelay = Duration.seconds(2)
@@ -48,6 +50,8 @@ final class Admission: Sendable {
     private let files: AdmissionFiles
     private let logger: Logger
     private let state: Mutex<State>
+    /// Rings while a node may be missing.
+    private let alarm = JobAlarm()
 
     /// The node's public key, once `open` has returned.
     var publicKey: [UInt8] { state.withLock { $0.own.publicKey } }
@@ -106,6 +110,7 @@ final class Admission: Sendable {
 
     /// Begins to admit other nodes than the founders.
     func serve(_ context: ServiceContext, _ links: PeerLinks) {
+        links.onLinkFailure.set(alarm.ring)
         state.withLock { $0.running = (context, links) }
     }
 
@@ -276,6 +281,7 @@ final class Admission: Sendable {
                 active.filter { links.isAlive($0.id) }.map(\.peerAddress)
             )
         }
+        if !missing.subtracting([own.address]).isEmpty { alarm.ring() }
         for answer in await greet(missing).answers where !answer.cluster.isEmpty {
             if answer.cluster == own.cluster {
                 if !links.isAlive(answer.node) { links.found(answer.node, at: answer.address) }
@@ -319,7 +325,7 @@ final class Admission: Sendable {
         try await listen(with: state.withLock { $0.secret })
         let watch = Task {
             var complaint = ""
-            while await pause(Self.interval) {
+            while await waitForRound() {
                 await findMissing()
                 await stayIfReplaced()
                 do {
@@ -335,6 +341,14 @@ final class Admission: Sendable {
             }
         }
         state.withLock { $0.watch = watch }
+    }
+
+    /// Returns false if the task is cancelled.
+    private func waitForRound() async -> Bool {
+        guard let context = state.withLock({ $0.running?.context }) else {
+            return await pause(Self.interval)
+        }
+        return await context.wait(for: alarm, after: Self.interval, atMost: Self.restInterval)
     }
 
     private func followSecret() async throws {

@@ -81,6 +81,7 @@ final class PeerNetwork: Sendable {
             files: parts.readers,
             logger: parts.logger
         )
+        parts.ticker.holdHeartbeats.set { [weak links] in links?.holdHeartbeats() ?? {} }
         service = PeerService(
             handshake: handshake,
             receivers: parts.receivers,

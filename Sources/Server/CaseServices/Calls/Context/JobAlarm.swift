@@ -5,13 +5,13 @@ import Synchronization
 
 /// Wakes one background job. A ring is kept until the job waits again, so a change during a round
 /// causes another round. A new alarm has rung already.
-final class JobAlarm: Sendable {
+package final class JobAlarm: Sendable {
     fileprivate let rings = AsyncStream<Void>.makeStream(bufferingPolicy: .bufferingNewest(1))
     fileprivate let dueAt = Mutex(Timestamp.distantFuture)
 
-    init() { ring() }
+    package init() { ring() }
 
-    func ring() { rings.continuation.yield() }
+    package func ring() { rings.continuation.yield() }
 
     /// Rings when the cluster's clock reaches `time`, also by a jump. Replaces the previous time.
     /// Only the coordinator watches that clock.
@@ -44,7 +44,7 @@ extension ServiceContext {
     ///   - pause: the shortest sleep. It limits the rounds on a busy node, and the retries.
     ///   - limit: the longest sleep after that pause.
     /// - Returns: false if the task is cancelled.
-    func wait(
+    package func wait(
         for alarm: JobAlarm,
         after pause: Duration,
         atMost limit: Duration? = nil
