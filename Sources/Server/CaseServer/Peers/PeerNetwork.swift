@@ -81,7 +81,10 @@ final class PeerNetwork: Sendable {
             files: parts.readers,
             logger: parts.logger
         )
-        parts.ticker.holdHeartbeats.set { [weak links] in links?.holdHeartbeats() ?? {} }
+        // A single event loop sends its heartbeats together anyway.
+        if configuration.loopThreads > 1 {
+            parts.ticker.holdHeartbeats.set { [weak links] in links?.holdHeartbeats() ?? {} }
+        }
         service = PeerService(
             handshake: handshake,
             receivers: parts.receivers,

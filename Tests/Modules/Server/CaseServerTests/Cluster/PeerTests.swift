@@ -151,6 +151,45 @@ import Testing
         for rig in [one, two, moved] { await rig.stop() }
     }
 
+    @Test func heldHeartbeatsShareAFrameAndABrokenLinkIsReported() async throws {
+        let one = try await PeerRig.start(authority.identity(1))
+        let two = try await PeerRig.start(authority.identity(2))
+        one.links.update([NodeID(2): two.address])
+        #expect(await deliver(one, to: two, commit: 1) != nil)
+        func receive(commit: UInt64) async {
+            for await message in two.receiver.messages where message.commit == LogIndex(commit) {
+                return
+            }
+        }
+        // A call takes the link's event loop, so a frame that was due has left when it returns.
+        func sentBytes() async -> UInt64? {
+            _ = await awaitCallback {
+                one.links.call(NodeID(2), "/none/None", [], within: .seconds(30), reply: $0)
+            }
+            return one.links.statistics.first?.sentBytes
+        }
+        let before = await sentBytes()
+        let release = one.links.holdHeartbeats()
+        one.send(to: 2, commit: 2)
+        #expect(await sentBytes() == before)
+        release()
+        await receive(commit: 2)
+
+        // Any other message leaves at once, and takes the heartbeats along.
+        _ = one.links.holdHeartbeats()
+        one.send(to: 2, commit: 3)
+        let vote = Message(.preVote, from: NodeID(1), to: NodeID(2), term: Term(2))
+        one.links.send([vote], group: .system)
+        await receive(commit: 3)
+
+        let (failures, sink) = AsyncStream.makeStream(of: Void.self)
+        one.links.onLinkFailure.set { sink.finish() }
+        await two.stop()
+        for await _ in failures {}
+        #expect(!one.links.isAlive(NodeID(2)))
+        await one.stop()
+    }
+
     @Test func aRemovedNodeThatSendsNothingIsTold() async throws {
         let isMember = Locked(true)
         let one = try await PeerRig.start(authority.identity(1), removes: true) { _ in
