@@ -29,7 +29,7 @@ import pytest
 from bucket import bucket
 from cluster import DESK, NODES, ROOT, SEED, until
 from crm import Receiver
-from mailsystem import PASSWORD, SERVERS, letter, text
+from mailsystem import PASSWORD, SERVERS, letter, parse, text
 
 MINUTES = float(os.environ.get("CASECLUSTER_CENTRE_MINUTES", 60))
 CUSTOMERS_A_MINUTE = float(os.environ.get("CASECLUSTER_CENTRE_CUSTOMERS", 120))
@@ -154,15 +154,21 @@ class Customer:
     def wait(self, what, found):
         def attempt():
             assert not self.centre.is_closed.is_set(), "another conversation has failed"
-            return found()
+            return found() or self.think()  # Hundreds may wait at once, and their polling must not starve the agents.
         began = time.monotonic()
         result = until(f"{self.name} ({self.case}) waits for {what}", attempt, PATIENCE)
         self.centre.delays[f"the wait for {what}"].append(time.monotonic() - began)
         return result
 
     def receive(self, words):
+        def find():
+            for path in set(self.centre.post.files(self.name)) - read:
+                read.add(path)
+                if words in text(mail := parse(path.read_bytes())):
+                    return mail
         self.emails.append(words)
-        return self.wait("a reply by email", lambda: [mail for mail in self.centre.post.mails(self.name) if words in text(mail)])[0]
+        read = set()
+        return self.wait("a reply by email", find)
 
     def go_on_by_email(self, first):
         question = self.receive(QUESTION)
@@ -233,7 +239,7 @@ class Customer:
         if self.draw.random() < 0.7:
             report("answer", answeringNumber=self.draw.choice(list(AGENTS.values())))
         report("hangup")
-        self.wait("a call's resolution", lambda: self.centre.call("sara", "Cases/Get", case_id=self.case)["resolved_at"] or self.think())
+        self.wait("a call's resolution", lambda: self.centre.call("sara", "Cases/Get", case_id=self.case)["resolved_at"])
         self.texts = [CALL_NOTE]
 
     def account(self):
@@ -332,6 +338,8 @@ def be_busy(centre):
                 centre.counts[f"customers by {channel}"] += 1
                 samples.append(sizes(centre.rig))
                 raise_failures()
+                if (number + 1) % round(CUSTOMERS_A_MINUTE) == 0:
+                    print(f"after {time.monotonic() - began:.0f} s: {number + 1} customers, {sum(not one.done() for one in conversations[1:])} of them waiting; node 1: {samples[-1]}")
             is_over.set()
             until("all conversations end", lambda: raise_failures() or all(future.done() for future in conversations), 3 * PATIENCE)
         except AssertionError:

@@ -116,7 +116,7 @@ class Mailroom(contextlib.ExitStack):
         return [parse(path.read_bytes()) for path in self.files(user, folder)]
 
     def files(self, user, folder=""):
-        return [path for part in ("new", "cur") for path in self.work.glob(f"mail/{user}/.{folder}/{part}/*")]
+        return [path for part in ("new", "cur") for path in (self.work / f"mail/{user}/.{folder}/{part}").glob("*")]
 
     def take(self, user):
         """Waits for a mail, and removes it from its mailbox."""
