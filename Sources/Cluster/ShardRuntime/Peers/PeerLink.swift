@@ -106,7 +106,7 @@ package final class PeerLink: Sendable {
     package func start() { eventLoop.execute { [self] in connect() } }
 
     /// Queues a message for the next frame. Drops it if the outbox is full or the link is down.
-    /// - Parameter mayWait: whether `holdHeartbeats` applies to the message.
+    /// `holdHeartbeats` applies only to a message that `mayWait`.
     package func send(_ message: [UInt8], isBulk: Bool, mayWait: Bool) {
         let mustSchedule = shared.withLock { shared in
             shared.outbox.add(message, isBulk: isBulk)
