@@ -33,7 +33,7 @@ package enum PeerLimits {
     /// The TCP connect timeout. It is needed because an unreachable machine sends no response.
     static let connectSeconds: Int64 = 1
     /// The idle time before a keepalive ping. The ping times out after twice this time, so a dead
-    /// peer is detected within four times this value, given the timers' precision.
+    /// peer is detected within three times this value.
     static let keepaliveSeconds: Int64 = 1
 
     /// The maximum number of concurrent snapshot transfers per node, in each direction, and of
@@ -58,7 +58,6 @@ package enum PeerLimits {
         limits.idleTime = nil
         limits.keepaliveInterval = .seconds(keepaliveSeconds)
         limits.keepaliveTimeout = .seconds(2 * keepaliveSeconds)
-        limits.tickInterval = .milliseconds(keepaliveSeconds * 500)
         limits.alignsTicks = true
         return limits
     }

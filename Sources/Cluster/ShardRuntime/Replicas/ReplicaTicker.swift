@@ -36,7 +36,7 @@ package final class ReplicaTicker: Sendable {
         var asleepSince: Int64?
     }
 
-    /// Holds back the heartbeats, and returns the function that sends them. Unset on a single node.
+    /// Holds back the heartbeats, and returns the function that sends them. It may be unset.
     package let holdHeartbeats = Callback<@Sendable () -> @Sendable () -> Void>()
     private let timer: AlignedTimer
     private let state = Mutex(State())
