@@ -191,12 +191,18 @@ package enum CaseMachine {
         guard maySee(actor, record) else { return [] }
         let isMute = actor.role.speaksForCompany && !record.reachesCustomer
         let possible = Relationship.possible(for: actor)
+        let context = CommandContext(
+            record: record,
+            command: CaseCommand(actor: actor, target: record.id, action: .assignToMe, salt: []),
+            at: record.updatedAt,
+            facts: ShardContext()
+        )
         var found: [ActionName] = []
         for row in rowsByStatus[Int(record.status.rawValue)]
         where !row.by.isDisjoint(with: possible) && row.on != found.last {
             if isMute, answers.contains(row.on) { continue }
             let relationship = Relationship.of(actor, in: record, doing: row.on)
-            if !row.by.isDisjoint(with: relationship), isOpen(row, actor, record) {
+            if !row.by.isDisjoint(with: relationship), isOpen(row, context) {
                 found.append(row.on)
             }
         }
@@ -223,32 +229,21 @@ package enum CaseMachine {
             .filter { $0.from.contains { $0.rawValue == status } }
     }
 
-    /// Whether `actor` may use this transition on the case. Guards that need the command's content
+    /// Whether the actor may use this transition on the case. Guards that need the command's content
     /// or the current time are not checked.
-    private static func isOpen(_ row: Transition, _ actor: Actor, _ record: CaseRecord) -> Bool {
-        // Clients would offer to edit the whole case.
-        if row.guards.contains(.externalIDOnly) { return false }
-        if row.guards.contains(.assigneeIsAbsent), record.assignee == actor.id { return false }
-        let rules = row.guards.filter {
-            [
-                .ownIfAccepted, .notForSupervisors, .hasOpenAlert, .once, .notErased, .unread,
-                .merged, .notMerged, .replyWaits, .hasScheduledReply, .suspended, .notOwn,
-            ].contains($0)
+    private static func isOpen(_ row: Transition, _ context: CommandContext) -> Bool {
+        for rule in row.guards {
+            switch rule {
+            // Clients would offer to edit the whole case.
+            case .externalIDOnly: return false
+            case .assigneeIsAbsent where context.record.assignee == context.actor.id: return false
+            case .ownIfAccepted, .notForSupervisors, .hasOpenAlert, .once, .notErased, .unread,
+                .merged, .notMerged, .replyWaits, .hasScheduledReply, .suspended, .notOwn:
+                do { try context.check(rule) } catch { return false }
+            default: break
+            }
         }
-        guard !rules.isEmpty || row.when != nil else { return true }
-        let command = CaseCommand(actor: actor, target: record.id, action: .assignToMe, salt: [])
-        let context = CommandContext(
-            record: record,
-            command: command,
-            at: record.updatedAt,
-            facts: ShardContext()
-        )
-        do {
-            for rule in rules { try context.check(rule) }
-            return context.holds(row.when)
-        } catch {
-            return false
-        }
+        return context.holds(row.when)
     }
 
     /// Returns the refusal for an action that this actor may never perform.

@@ -54,6 +54,7 @@ import Testing
 
     @Test func anExcerptEndsAfterAWord() {
         #expect(Markdown(Self.article).excerpt(count: 24) == "Restart it Hold Reset…")
+        #expect(Markdown("Så\u{A0} här\t👍\n\n`är `").excerpt(count: 11) == "Så här 👍 är")
     }
 
     @Test(arguments: [
