@@ -205,7 +205,7 @@ struct CasesService: Sendable {
         Task {
             do {
                 send(try await context.attachingArticleImages(to: command, in: shard))
-            } catch { reply.fail(RPCStatus(error as? WireError ?? .cancelled)) }
+            } catch { reply.fail(RPCStatus(outcomeOf: error)) }
         }
     }
 
@@ -229,7 +229,7 @@ struct CasesService: Sendable {
                         Receipt($0, key: scope.key)
                     }
                 }
-            } catch { reply.fail(RPCStatus(error as? WireError ?? .cancelled)) }
+            } catch { reply.fail(RPCStatus(outcomeOf: error)) }
         }
     }
 
@@ -248,7 +248,7 @@ struct CasesService: Sendable {
                     routed = try await context.runningTriggers(on: command, in: record)
                 }
                 finish(routed, scope, shard, reply)
-            } catch { reply.fail(RPCStatus(error as? WireError ?? .cancelled)) }
+            } catch { reply.fail(RPCStatus(outcomeOf: error)) }
         }
     }
 
@@ -393,7 +393,7 @@ struct CasesService: Sendable {
                 var request = request
                 request.caseIDText = "\(now)"
                 read(request, reply)
-            } catch { reply.fail(RPCStatus(error as? WireError ?? missing)) }
+            } catch { reply.fail(RPCStatus(outcomeOf: error)) }
         }
     }
 

@@ -227,7 +227,7 @@ extension ServiceContext {
                     named[index].search?.query.customerIdentities = found
                 }
                 done(named)
-            } catch { reply.fail(RPCStatus(error as? WireError ?? .cancelled)) }
+            } catch { reply.fail(RPCStatus(outcomeOf: error)) }
         }
     }
 }
