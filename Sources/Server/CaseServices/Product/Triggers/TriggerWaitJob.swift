@@ -51,7 +51,7 @@ final class TriggerWaitJob: Sendable {
     private let context: ServiceContext
     private let mailboxes: any MailboxProgress
     private let log: RateLimitedLogger
-    /// `round` grows when all shards begin anew, so that a scan from before then changes nothing.
+    /// `round` grows when all shards begin anew, which ends the scans from before then.
     private let progress = Mutex((round: 0, scans: [Scan]()))
 
     init(context: ServiceContext, mailboxes: any MailboxProgress, log: RateLimitedLogger) {
@@ -100,7 +100,8 @@ final class TriggerWaitJob: Sendable {
                     let query = ReadDueCases(ranges: stays, updatedSince: since)
                     progress.withLock { $0.scans[shard].nextAt = nil }
                     group.addTask { [self] in
-                        let next = await scan(shard, before, query, leadingSince: start, at: now)
+                        let mail = Mailboxes(reads: mailboxes.reads, since: start)
+                        let next = await scan(shard, before, query, mail, round: round, at: now)
                         progress.withLock { if $0.round == round { $0.scans[shard] = next } }
                         alarm.ring()
                     }
@@ -115,21 +116,24 @@ final class TriggerWaitJob: Sendable {
         _ shard: Int,
         _ before: Scan,
         _ ended: ReadDueCases,
-        leadingSince start: Timestamp,
+        _ mail: Mailboxes,
+        round: Int,
         at now: Timestamp
     ) async -> Scan {
-        let mail = Mailboxes(reads: mailboxes.reads, since: start)
         var (query, scan) = (ended, Scan(last: now, nextAt: now + Self.interval, held: before.held))
         query.ids = before.held.filter { $0.value <= now }.prefix(Self.retriesMax).map(\.key)
         for id in query.ids { scan.held[id] = nil }
         do {
             try await context.forEachDue(query, in: context.shards[shard]) { records in
+                guard progress.withLock({ $0.round }) == round else { throw CancellationError() }
                 for (id, time) in try await runWaits(on: records, mail, at: now) {
                     scan.held[id] = time
                 }
             }
             guard scan.held.values.contains(where: { $0 <= now }) else { return scan }
             mailboxes.readNow()
+        } catch is CancellationError {
+            scan = before
         } catch {
             log.notice("failed to run the time triggers", metadata: ["reason": "\(error)"])
             scan = before
