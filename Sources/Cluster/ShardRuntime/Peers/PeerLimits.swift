@@ -1,5 +1,6 @@
 import HTTP2Transport
 import NIOCore
+import Primitives
 import RPC
 
 /// The limits for communication between nodes.
@@ -58,7 +59,15 @@ package enum PeerLimits {
         limits.idleTime = nil
         limits.keepaliveInterval = .seconds(keepaliveSeconds)
         limits.keepaliveTimeout = .seconds(2 * keepaliveSeconds)
-        limits.alignsTicks = true
+        return limits
+    }
+
+    /// The same for lasting connections. They check their timeouts when `node` wakes for a heartbeat.
+    package static func http2(on node: NodeID) -> HTTP2Limits {
+        var limits = http2
+        let beat = Int64(ReplicaTicker.heartbeatTicks) * ReplicaTicker.milliseconds
+        limits.tickInterval = .milliseconds(2 * beat)
+        limits.tickShift = AlignedTimer.shift(of: node)
         return limits
     }
 

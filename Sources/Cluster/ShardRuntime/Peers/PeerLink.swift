@@ -82,7 +82,7 @@ package final class PeerLink: Sendable {
         self.onRemoved = onRemoved
         self.onFailure = onFailure
         var configuration = RPCClient.Configuration(targets: targets, tls: tls)
-        configuration.http2 = PeerLimits.http2
+        configuration.http2 = PeerLimits.http2(on: handshake.node)
         configuration.rpc = PeerLimits.rpc
         configuration.connectTime = .seconds(PeerLimits.connectSeconds)
         configuration.backoffMin = .milliseconds(PeerLimits.reconnectMillisecondsMin)

@@ -17,7 +17,9 @@ package final class AlignedTimer: Sendable {
 
     /// Shifts each node's deadlines, so that followers on one machine do not campaign at the same
     /// instant.
-    private static let nodesApart = TimeAmount.milliseconds(33)
+    static func shift(of node: NodeID) -> TimeAmount {
+        .milliseconds(33 * Int64(node.rawValue % 1_000))
+    }
 
     private let eventLoop: any EventLoop
     private let shift: UInt64
@@ -25,7 +27,7 @@ package final class AlignedTimer: Sendable {
 
     package init(on eventLoop: any EventLoop, node: NodeID) {
         self.eventLoop = eventLoop
-        shift = node.rawValue % 1_000 * UInt64(Self.nodesApart.nanoseconds)
+        shift = UInt64(Self.shift(of: node).nanoseconds)
     }
 
     /// Runs `action` at once, and then as often as it asks.

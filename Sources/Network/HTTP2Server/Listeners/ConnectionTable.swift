@@ -64,8 +64,20 @@ package final class ConnectionTable: Sendable {
 
     // MARK: For the listener
 
-    /// Whether any connection could reach an idle timeout.
-    var needsSweeps: Bool { (idleTimeouts.anonymous ?? idleTimeouts.known) != nil && count > 0 }
+    /// The earliest time at which a connection can reach its idle timeout, even one that changes or
+    /// arrives after `now`. Nil without connections or timeouts.
+    func nextSweep(after now: NIODeadline) -> NIODeadline? {
+        state.withLock { state in
+            guard state.count > 0 else { return nil }
+            return Caller.allCases.compactMap { caller in
+                idleTimeout(caller).map { (state.oldest(caller.rawValue * 2)?.time ?? now) + $0 }
+            }.min()
+        }
+    }
+
+    private func idleTimeout(_ caller: Caller) -> TimeAmount? {
+        caller == .anonymous ? idleTimeouts.anonymous : idleTimeouts.known
+    }
 
     /// Adds a connection. Evicts another connection if the table is full.
     func admit(_ channel: any Channel) {
@@ -110,8 +122,7 @@ package final class ConnectionTable: Sendable {
     func sweep(now: NIODeadline) {
         let due = state.withLock { state in
             Caller.allCases.flatMap { caller in
-                let time = caller == .anonymous ? idleTimeouts.anonymous : idleTimeouts.known
-                return time.map { state.takeSilent(caller, since: now - $0) } ?? []
+                idleTimeout(caller).map { state.takeSilent(caller, since: now - $0) } ?? []
             }
         }
         for channel in due { channel.close(promise: nil) }
@@ -251,7 +262,7 @@ extension ConnectionTable {
 
         /// Returns the `Mark` of the longest-idle connection in the given LRU queue. Skips a mark
         /// if its connection has since been used again or removed.
-        private mutating func oldest(_ line: Int) -> Mark? {
+        mutating func oldest(_ line: Int) -> Mark? {
             while lines[line].first < lines[line].marks.count {
                 let mark = lines[line].marks[lines[line].first]
                 if entries[mark.id]?.stamp == mark.stamp { return mark }

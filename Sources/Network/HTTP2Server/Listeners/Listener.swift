@@ -49,19 +49,19 @@ private final class AcceptHandler: ChannelInboundHandler {
     /// The delay before retrying `accept` after running out of descriptors. An evicted connection
     /// closes within this time.
     private static let pause = TimeAmount.milliseconds(5)
-    /// How often idle timeouts are checked while there are connections.
+    /// The shortest time between two checks of the idle timeouts.
     private static let sweepInterval = TimeAmount.milliseconds(500)
 
     private let connections: ConnectionTable
     private var isPaused = false
-    private var isSweeping = false
+    private var sweep: Scheduled<Void>?
 
     init(_ connections: ConnectionTable) { self.connections = connections }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         let connection = unwrapInboundIn(data)
         connections.admit(connection)
-        if !isSweeping { sweepLater(context.channel) }
+        if sweep == nil { sweepLater(context.channel) }
         let server = NIOLoopBound((self, context.channel), eventLoop: context.eventLoop)
         let loop = context.eventLoop
         connection.closeFuture.whenComplete { [connections] _ in
@@ -85,13 +85,16 @@ private final class AcceptHandler: ChannelInboundHandler {
     }
 
     private func sweepLater(_ channel: any Channel) {
-        isSweeping = channel.isActive && connections.needsSweeps
-        guard isSweeping else { return }
-        channel.eventLoop.assumeIsolated().scheduleTask(in: Self.sweepInterval) {
+        sweep = nil
+        guard channel.isActive, let due = connections.nextSweep(after: .now()) else { return }
+        let deadline = max(due, .now() + Self.sweepInterval)
+        sweep = channel.eventLoop.assumeIsolated().scheduleTask(deadline: deadline) {
             self.connections.sweep(now: .now())
             self.sweepLater(channel)
         }
     }
+
+    func handlerRemoved(context: ChannelHandlerContext) { sweep.take()?.cancel() }
 
     private func pause(_ channel: any Channel) {
         guard !isPaused else { return }

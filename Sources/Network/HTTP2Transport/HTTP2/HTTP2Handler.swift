@@ -356,9 +356,9 @@ package final class HTTP2Handler: ChannelInboundHandler {
 
     private func armTick() {
         var deadline = eventLoop.now + limits.tickInterval
-        if limits.alignsTicks {
-            let interval = UInt64(limits.tickInterval.nanoseconds)
-            deadline = .uptimeNanoseconds(deadline.uptimeNanoseconds / interval * interval)
+        if let shift = limits.tickShift {
+            let shifted = Int64((deadline + shift).uptimeNanoseconds)
+            deadline = deadline - .nanoseconds(shifted % limits.tickInterval.nanoseconds)
         }
         tickTimer = eventLoop.assumeIsolated().scheduleTask(deadline: deadline) {
             self.tick()

@@ -104,9 +104,9 @@ package struct HTTP2Limits: Sendable {
     /// How often the timeouts above are checked. This determines their precision.
     package var tickInterval: TimeAmount = .milliseconds(250)
 
-    /// Whether connections check at multiples of `tickInterval`, so that one wake-up serves them
-    /// all. Thousands of connections should not, because they would stall their loop together.
-    package var alignsTicks = false
+    /// If set, connections check this long before each multiple of `tickInterval`, so that one
+    /// wake-up serves them all. Thousands should not, because they would stall their loop together.
+    package var tickShift: TimeAmount?
 
     package init() {}
 }

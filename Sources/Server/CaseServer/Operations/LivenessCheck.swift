@@ -27,7 +27,7 @@ final class LivenessCheck: Sendable {
     convenience init(loops: any EventLoopGroup, log: LogWriter, metrics: MetricRegistry) {
         let delay = Histogram(
             "casecluster_event_loop_delay_seconds",
-            "Seconds that an event loop took to get to what it was given; each is asked once a second."
+            "Seconds that an event loop took to get to what it was given; each is asked every five seconds."
         )
         metrics.register(delay)
         var beats = loops.makeIterator().enumerated().map { index, loop in

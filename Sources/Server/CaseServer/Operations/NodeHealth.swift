@@ -4,7 +4,7 @@ import ShardRuntime
 import Synchronization
 
 /// Reports the node's liveness and readiness. A probe does not query the shards, so it causes no
-/// Raft round trip, no write and no work on their threads.
+/// Raft round trip and no write.
 final class NodeHealth: Sendable {
     /// The timeout for a thread to respond to a ping, in milliseconds. It is far longer than a sync
     /// or a burst of work, and shorter than the usual probe timeout.
@@ -124,6 +124,7 @@ extension NodeHealth.Running {
                     + ": this node can't check permissions"
             )
         }
+        readerCheck.ask()
         for (name, waited) in readerCheck.owing where waited >= NodeHealth.readerMillisecondsMax {
             objections.append("\(name): none has been free for \(waited) ms, so reads wait")
         }

@@ -7,8 +7,8 @@ import Synchronization
 /// Serves health probes and metrics on a separate port, without authentication. Runs from the
 /// beginning of startup to the end of shutdown.
 final class Operations: Sendable {
-    /// The interval between liveness pings, in seconds.
-    static let livenessCheckSeconds: Int64 = 1
+    /// The interval between liveness pings, in seconds. Each wakes every thread, and a probe sends its own.
+    static let livenessCheckSeconds: Int64 = 5
 
     let health = NodeHealth()
     /// The listener's `host:port`. Nil if the listener is disabled or its default port was in use.

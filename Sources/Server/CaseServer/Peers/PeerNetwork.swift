@@ -56,7 +56,7 @@ final class PeerNetwork: Sendable {
                 .server(certificate: certificate, key: key, clientRoots: roots, clients: .required)
             )
         )
-        listening.http2 = PeerLimits.http2
+        listening.http2 = PeerLimits.http2(on: parts.directory.nodeID)
         listening.rpc = PeerLimits.rpc
         listening.connections = parts.listenerLimits.peers
         parts.certificates.add(listening.tls)

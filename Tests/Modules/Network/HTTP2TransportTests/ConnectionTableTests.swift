@@ -84,6 +84,23 @@ import Testing
         #expect(closed(all) == [0, 1], "whoever is being answered is not silent")
     }
 
+    @Test func theListenerSleepsUntilAConnectionCanTimeOut() throws {
+        let table = ConnectionTable(
+            descriptorsMax: 8,
+            idleTimeouts: .init(anonymous: .seconds(10), known: .seconds(60))
+        )
+        let start = NIODeadline.now()
+        #expect(table.nextSweep(after: start) == nil)
+        let staff = Connection(table, .staff)
+        let admitted = NIODeadline.now()
+        #expect(table.nextSweep(after: start) == start + .seconds(10), "a stranger may arrive")
+        let later = admitted + .seconds(55)
+        let due = try #require(table.nextSweep(after: later))
+        #expect((start + .seconds(60)...admitted + .seconds(60)).contains(due))
+        table.setBusy(staff.channel, true)
+        #expect(table.nextSweep(after: later) == later + .seconds(10))
+    }
+
     /// The longest-idle connection is still the one evicted after thousands of requests on the
     /// other connections.
     @Test func evictionOrderHoldsAfterManyRequests() {
