@@ -312,11 +312,7 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
     }
 
     private func step(_ event: CoordinatorEvent) {
-        guard var coordinator = state.value.coordinator else { return }
-        state.value.coordinator = nil
-        let effects = coordinator.step(event)
-        state.value.coordinator = coordinator
-        for effect in effects { perform(effect) }
+        for effect in state.value.coordinator?.step(event) ?? [] { perform(effect) }
     }
 
     private func perform(_ effect: CoordinatorEffect) {
