@@ -29,8 +29,8 @@ package struct ApplyQueue {
     /// A read that allows stale data causes deferred entries to be applied only if they have waited
     /// this many ticks (250 ms). With a lower value, frequent reads would prevent batching.
     static var staleTicksMax: Int { 10 }
-    /// The maximum number of entries applied before other shards on the same thread get a turn.
-    /// Applying this many takes a few milliseconds.
+    /// The maximum number of entries that a follower applies before other shards on the same thread
+    /// get a turn. Applying this many takes a few milliseconds.
     static var takenMax: Int { 128 }
 
     /// The contents of the store's open transaction.
@@ -177,9 +177,11 @@ package struct ApplyQueue {
     /// finished.
     mutating func takeSome() -> [DeliveredEntry] {
         isApplying = !entries.isEmpty
-        guard entries.count > Self.takenMax else { return drain() }
-        let taken = Array(entries[..<Self.takenMax])
-        entries.removeFirst(Self.takenMax)
+        // A new leader serves nobody until its backlog is applied, so it gets longer turns.
+        let count = leads ? Self.deferredEntriesMax : Self.takenMax
+        guard entries.count > count else { return drain() }
+        let taken = Array(entries[..<count])
+        entries.removeFirst(count)
         isDraining = true
         for item in taken { bytes -= item.entry.payload.count }
         // Do not reset `ticksWaiting`: it is still an upper bound on how long the remaining entries

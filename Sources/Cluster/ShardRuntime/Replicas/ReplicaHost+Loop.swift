@@ -128,6 +128,9 @@ extension ReplicaHost {
         state.tickedAt = monotonic
         standFirst(&state)
         ports.tick()
+        if state.driver.appliedIndex < state.driver.commitIndex, mustNotDefer {
+            ports.bringStoreUp(olderThan: 0)
+        }
         noteTime(state, isTick: true)
         giveWayIfFull(&state)
         guard !state.waiting.isEmpty else { return }
@@ -139,6 +142,13 @@ extension ReplicaHost {
         {
             failWaiting(.notLeader(leader: nil), &state)
         }
+    }
+
+    /// Whether the store should catch up now: the node is not ready without it, or the leader has
+    /// missed a heartbeat. A backlog is then applied during the election timeout, and not after it.
+    private var mustNotDefer: Bool {
+        let overdue = Int64(ReplicaTicker.heartbeatTicks + 2) * ReplicaTicker.milliseconds
+        return isCatchingUpAfterStart || silentMilliseconds ?? 0 > overdue
     }
 
     private func preferLeader(_ state: inout ReplicaLoopState) {

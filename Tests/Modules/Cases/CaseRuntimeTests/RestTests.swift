@@ -16,11 +16,12 @@ import Testing
         func monotonicMilliseconds() -> Int64 { milliseconds.load(ordering: .relaxed) }
     }
 
-    @Test func anIdleFollowerRestsAndStillCampaignsInTime() async throws {
-        let (temporary, transport, clock) = (
-            try TemporaryDirectory(), DirectTransport(), HandClock()
-        )
-        let node = try GroupNode(
+    private func follower(
+        _ temporary: TemporaryDirectory,
+        _ transport: DirectTransport,
+        _ clock: HandClock
+    ) throws -> GroupNode {
+        try GroupNode(
             NodeID(2),
             "\(temporary.path)/node",
             founding: Configuration(voters: [NodeID(1), NodeID(2), NodeID(3)]),
@@ -28,6 +29,54 @@ import Testing
             board: LeadershipBoard(),
             options: GroupNode.Options(clock: clock)
         )
+    }
+
+    @Test func aFollowerDefersNoEntriesAfterItsStartOrWhenItsLeaderFallsSilent() async throws {
+        let (temporary, transport, clock) = (
+            try TemporaryDirectory(), DirectTransport(), HandClock()
+        )
+        let node = try follower(temporary, transport, clock)
+        let (host, leader, term) = (node.host, NodeID(1), Term(1))
+        var number = 0
+        func applied(afterTicks count: Int) async -> UInt64 {
+            for _ in 0..<count {
+                _ = await awaitCallback(host.status)
+                _ = await awaitCallback(host.status)
+                number += 1
+                clock.milliseconds.add(ReplicaTicker.milliseconds, ordering: .relaxed)
+                host.tick(number)
+            }
+            _ = await awaitCallback(host.status)
+            return await awaitCallback { reply in
+                host.ports.lane.submit { reply(host.machine.applied.index.rawValue) }
+            }
+        }
+        func commit(_ index: UInt64) {
+            var heartbeat = Message(.heartbeat, from: leader, to: node.id, term: term)
+            (heartbeat.index, heartbeat.commit) = (LogIndex(index), LogIndex(index))
+            host.receive(heartbeat)
+        }
+        host.start()
+        var append = Message(.append, from: leader, to: node.id, term: term, commit: LogIndex(1))
+        append.entries = (1...3).map { LogEntry(term: term, index: LogIndex($0), payload: []) }
+        host.receive(append)
+        // All three entries are on disk once the first is applied.
+        #expect(await awaitCallback { host.whenApplied(LogIndex(1), $0) } == nil)
+
+        commit(2)
+        #expect(await applied(afterTicks: 1) == 2)
+        commit(3)
+        #expect(await applied(afterTicks: ReplicaTicker.heartbeatTicks) == 2)
+        #expect(await applied(afterTicks: ReplicaTicker.heartbeatTicks) == 3)
+        try node.close()
+        transport.close()
+    }
+
+    @Test func anIdleFollowerRestsAndStillCampaignsInTime() async throws {
+        let (temporary, transport, clock) = (
+            try TemporaryDirectory(), DirectTransport(), HandClock()
+        )
+        let node = try follower(temporary, transport, clock)
         let (host, term, index) = (node.host, Term(1), LogIndex(1))
         let heartbeat = Message(
             .heartbeat,

@@ -157,6 +157,13 @@ import Testing
         #expect(commits == [false, false, true])
     }
 
+    @Test func aNewLeaderAppliesWhatItHadDeferredInOneTurn() {
+        var queue = ApplyQueue(mayDefer: true)
+        queue.add(entries(1...UInt64(ApplyQueue.deferredEntriesMax + 1)))
+        queue.leads = true
+        #expect(queue.takeSome().count == ApplyQueue.deferredEntriesMax)
+    }
+
     /// No apply task is scheduled for a replica that is being removed, because its store is about
     /// to be deleted.
     @Test func noTaskIsScheduledForARetiredReplica() {
