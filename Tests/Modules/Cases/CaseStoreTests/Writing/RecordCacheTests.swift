@@ -7,14 +7,14 @@ import Testing
 
 /// The record cache returns the stored records and stays within its size limit.
 @Suite(.short) struct RecordCacheTests {
-    private func stored(_ number: UInt64, version: UInt64 = 1) -> StoredCase {
+    private func stored(_ number: UInt64, version: UInt64 = 1, at: Timestamp = noon) -> StoredCase {
         let id = CaseID(tick: 1, shard: shardUnderTest, sequence: number % 1_000)
         var record = CaseRecord(
             id: id,
             requester: Requester(identity: People.kim.id),
             queue: People.queue.id,
             team: People.team,
-            at: noon
+            at: at
         )
         record.version = version
         return StoredCase(record: record, isArchived: false)
@@ -32,8 +32,17 @@ import Testing
             let asked = stored(UInt64.random(in: 0..<900, using: &random)).record.id
             guard let found = cache.find(asked) else { continue }
             #expect(found.record.version == newest[asked], "SIM_SEED=\(seed)")
-            #expect(found.record.version == newest[asked], "SIM_SEED=\(seed)")
         }
+    }
+
+    @Test func aCaseThatNobodyUsesLeavesBeforeTheCacheIsFull() {
+        var cache = RecordCache()
+        let (used, unused, later) = (stored(1), stored(2), noon + RecordCache.generationTime)
+        for one in [used, unused, stored(3, at: later)] { cache.insert(one) }
+        #expect(cache.find(used.record.id) != nil)
+        cache.insert(stored(4, at: later + RecordCache.generationTime))
+        #expect(cache.find(used.record.id) != nil)
+        #expect(cache.find(unused.record.id) == nil)
     }
 
     @Test func twoGenerationsAreKeptAndNoMore() {
