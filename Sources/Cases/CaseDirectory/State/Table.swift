@@ -34,9 +34,9 @@ package struct Table<Key: Hashable & Comparable & Sendable, Value: Sendable>: Se
         set { rows[key] = newValue }
     }
 
-    /// All values, sorted by key.
+    /// All values, sorted by key. An idle coordinator asks many empty tables at each tick.
     package var sorted: [Value] {
-        rows.sorted { $0.key < $1.key }.map(\.value)
+        rows.isEmpty ? [] : rows.sorted { $0.key < $1.key }.map(\.value)
     }
 
     /// Returns the values that satisfy the condition, sorted by key.
@@ -44,7 +44,7 @@ package struct Table<Key: Hashable & Comparable & Sendable, Value: Sendable>: Se
         rows.filter { condition($0.value) }.sorted { $0.key < $1.key }.map(\.value)
     }
 
-    package var sortedKeys: [Key] { rows.keys.sorted() }
+    package var sortedKeys: [Key] { rows.isEmpty ? [] : rows.keys.sorted() }
 
     /// Returns the first value in key order that satisfies the condition.
     package func first(where condition: (Value) -> Bool) -> Value? {
