@@ -211,16 +211,20 @@ extension World {
             let segments = node.disk.paths.filter {
                 $0.hasPrefix(node.logPath) && $0.hasSuffix(".log")
             }
-            if segments.count > 1, let oldest = segments.first { return damage(node, oldest) }
+            if segments.count > 1 { return damage(node, segments[0], before: segments[1]) }
         }
         plan(after: 1_000_000) { [unowned self] in flipBit() }
     }
 
-    private func damage(_ node: SimulatedNode, _ oldest: String) {
+    private func damage(_ node: SimulatedNode, _ oldest: String, before next: String) {
         coverage[.flippedBit] += 1
         let bytes = node.disk.bytes(oldest).count
+        // An erasure closes a segment early, and nothing reads its unused rest. The next segment's
+        // header has its end (`SegmentHeader.previousEnd`).
+        let end = node.disk.bytes(next)[32..<40].reversed().reduce(0) { $0 << 8 | Int($1) }
         node.isDamaged = true
         killed(node)
-        node.disk.flipBit(Int(draw(0...7)), ofByte: Int(draw(64...Int64(bytes / 2))), in: oldest)
+        let (bit, byte) = (Int(draw(0...7)), Int(draw(64...Int64(bytes / 2))))
+        node.disk.flipBit(bit, ofByte: byte < end ? byte : end / 2, in: oldest)
     }
 }
