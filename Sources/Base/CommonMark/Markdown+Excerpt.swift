@@ -11,21 +11,9 @@ extension Markdown {
             default: break
             }
         }
-        // Each read of a case comes here, so this works on bytes: finding characters is slow.
-        var bytes: [UInt8] = []
-        bytes.reserveCapacity(count)
-        for scalar in line.unicodeScalars.prefix(8 * count) {
-            if ("!"..."~").contains(scalar) {
-                bytes.append(UInt8(ascii: scalar))
-            } else if scalar != " ", !scalar.properties.isWhitespace {
-                bytes += scalar.utf8
-            } else if let last = bytes.last, last != 32 {
-                bytes.append(32)
-            }
-        }
-        if bytes.last == 32 { bytes.removeLast() }
-        let words = String(decoding: bytes, as: UTF8.self)
-        guard bytes.count > count, words.count > count else { return words }
+        let words = String(String.UnicodeScalarView(line.unicodeScalars.prefix(8 * count)))
+            .split(whereSeparator: \.isWhitespace).joined(separator: " ")
+        guard words.count > count else { return words }
         let start = words.prefix(count)
         return start[..<(start.lastIndex(of: " ") ?? start.endIndex)] + "…"
     }
