@@ -118,6 +118,8 @@ private final class POSIXFile: LogFile {
 
     func close() {
         guard descriptor >= 0 else { return }
+        // A child process that is just starting shares the descriptor, and would keep its lock.
+        flock(descriptor, LOCK_UN)
         // Ignore errors from `close`, because all data that must be durable has already been
         // synced.
         _ = Glibc.close(descriptor)

@@ -78,7 +78,7 @@ final class Admission: Sendable {
         let isEmpty = files.isEmpty
         if isEmpty {
             let lock = try DataDirectory.lock(configuration.dataDirectory)
-            defer { close(lock) }
+            defer { DataDirectory.unlock(lock) }
             let key = try files.newKey()
             state.withLock { $0.own.publicKey = key.publicKey }
             try await start()

@@ -134,7 +134,7 @@ final class DataDirectory: Sendable {
             try Self.makeDirectory(path + "/store")
             try Self.synchronizeDirectory(path)
         } catch {
-            close(descriptor)
+            Self.unlock(descriptor)
             throw error
         }
         lock = Mutex(descriptor)
@@ -269,7 +269,7 @@ final class DataDirectory: Sendable {
             defer { lock = nil }
             return lock
         }
-        if let descriptor { close(descriptor) }
+        if let descriptor { Self.unlock(descriptor) }
     }
 
     /// Returns true if the directory holds unrelated data: it has files, but no node identity file.
@@ -288,7 +288,7 @@ final class DataDirectory: Sendable {
         return names.contains { !harmless.contains($0) }
     }
 
-    /// Creates the directory if it is missing, and locks it until the descriptor is closed.
+    /// Creates the directory if it is missing, and locks it until `unlock`.
     static func lock(_ path: String) throws(DataDirectoryError) -> Int32 {
         try makeDirectoryDurably(path)
         if try isForeign(path) { throw .foreign(path: path) }
@@ -304,6 +304,13 @@ final class DataDirectory: Sendable {
             throw .inUse(path: path)
         }
         return descriptor
+    }
+
+    /// Closing alone would keep the lock while a child process that is just starting has a copy of
+    /// the descriptor.
+    static func unlock(_ descriptor: Int32) {
+        flock(descriptor, LOCK_UN)
+        close(descriptor)
     }
 
     private static func readIdentity(

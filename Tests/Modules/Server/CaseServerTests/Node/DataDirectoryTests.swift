@@ -1,5 +1,6 @@
 import Foundation
 import Primitives
+import ReplicationLog
 import TestSupport
 import TestTraits
 import Testing
@@ -52,6 +53,26 @@ import Testing
         #expect(NodeExit.code(for: sync) == NodeExit.storage)
         let path = DataDirectoryError.io(path: "x", reason: "Permission denied")
         #expect(NodeExit.code(for: path) == NodeExit.configuration)
+    }
+
+    /// A child process has copies of all descriptors until its program is loaded.
+    @Test func copiesOfTheirDescriptorsDoNotKeepReleasedLocks() throws {
+        let directory = try open()
+        let paths = [directory.path + "/lock", directory.logPath + "/lock"]
+        let log = try POSIXFileSystem().lock(paths[1])
+        let files = FileManager.default
+        let copies = try files.contentsOfDirectory(atPath: "/proc/self/fd").filter {
+            // Other tests close their descriptors meanwhile.
+            paths.contains(
+                (try? files.destinationOfSymbolicLink(atPath: "/proc/self/fd/\($0)")) ?? ""
+            )
+        }.compactMap { Int32($0) }.map(dup)
+        defer { for copy in copies { close(copy) } }
+        #expect(copies.count == 2)
+        log.close()
+        directory.release()
+        _ = try open()
+        _ = try POSIXFileSystem().lock(paths[1])
     }
 
     @Test func oneProcessAtATime() throws {
