@@ -193,11 +193,8 @@ final class PeerNetwork: Sendable {
 
     /// Closes all links, then stops listening.
     func stop() async {
+        // The server stops first. Without the links, it would tell its peers that they are no members.
+        await server.withLock { $0.take() }?.drain(within: .zero)
         await links.stop()
-        let running = server.withLock { server in
-            defer { server = nil }
-            return server
-        }
-        await running?.drain(within: .zero)
     }
 }
