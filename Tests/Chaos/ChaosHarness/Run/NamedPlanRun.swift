@@ -191,9 +191,18 @@ struct NamedPlanRun: Workload {
         case .pauseLeader: try await pause(slot)
         }
         await cluster.bringUpAll()
-        // The restarted node takes its shards back, which clients must not notice either.
-        if case .restart = step { await load.advance(by: 500) }
+        if case .restart = step { try await awaitReadiness(of: slot) }
         return interrupted
+    }
+
+    /// Waits as a rolling restart does before it stops the next node.
+    private func awaitReadiness(of slot: Slot) async throws {
+        let admin = try stage.client("admin", first: slot.index, alone: true)
+        while !stage.isOver, journal.violations.isEmpty {
+            await load.advance(by: 500)
+            let node = try await stage.insist("the load") { try await admin.cluster.load() }
+            if node.notReadyReasons.isEmpty { return }
+        }
     }
 
     /// Pauses a node while the others take over. One read per case waits at the paused node, so
