@@ -23,7 +23,14 @@ struct ClusterSimulation: ParsableCommand {
     @Flag(help: "A line a world.")
     var verbose = false
 
-    @Flag(help: "Fail if a fault or a rare path was never met.")
+    /// A slow machine needs more time for the worlds that meet the rarest paths.
+    private static let overtimeFactor = 4
+
+    @Flag(
+        help: """
+            Go on until every fault and rare path was met. Fail after \(overtimeFactor) times --seconds.
+            """
+    )
     var complete = false
 
     #if CASECLUSTER_FAULTS
@@ -60,7 +67,9 @@ struct ClusterSimulation: ParsableCommand {
         var coverage = Coverage()
         var (steps, answered, cases, count) = (UInt64(0), 0, 0, 0)
         var next = first
-        while count < worlds, clock.now - start < .seconds(seconds) {
+        while count < worlds {
+            let factor = complete && !coverage.missing.isEmpty ? Self.overtimeFactor : 1
+            guard clock.now - start < .seconds(seconds) * factor else { break }
             let world = World(WorldOptions(seed: next))
             let report: WorldReport
             do {
