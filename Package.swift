@@ -360,8 +360,8 @@ let moduleTests = [
         "Tests/Modules/Server/CaseServicesTests",
         uses: [
             "CaseAPI", "CaseBackup", "CaseDirectory", "CaseModel", "CaseRuntime", "CaseServices",
-            "CaseStore", "DirectorySupport", "HTTP2Server", "Mail", "NextVersion", "Primitives",
-            "RPC",
+            "CaseStore", "Curl", "DirectorySupport", "HTTP2Server", "Mail", "NextVersion",
+            "Primitives", "RPC",
             "RPCServer", "RaftCore", "ReplicaStore", "ShardRuntime", "TestSupport", "TestTraits",
         ]
     ),

@@ -4,7 +4,6 @@ import CaseDirectory
 import Curl
 import Foundation
 import Primitives
-import Synchronization
 
 /// A folder of an S3 bucket, addressed by path. libcurl signs the requests.
 final class S3Store: ObjectStore {
@@ -39,7 +38,7 @@ final class S3Store: ObjectStore {
     private let prefix: String
     private let region: String
     private let credentials: S3CredentialSource
-    private let idle = Mutex<[Connection]>([])
+    private let idle = IdleConnections<Connection>()
 
     init(_ target: RescueFile.Backup, retriesLonger: Bool) throws {
         attemptsMax = retriesLonger ? 9 : 3
@@ -193,8 +192,8 @@ final class S3Store: ObjectStore {
         _ credentials: S3Credentials,
         seconds: Int
     ) -> (code: CURLcode, status: Int, body: [UInt8]) {
-        let connection = idle.withLock { $0.popLast() } ?? Connection()
-        defer { idle.withLock { $0.append(connection) } }
+        let connection = idle.take() ?? Connection()
+        defer { idle.put(connection) }
         let handle = connection.handle
         ccurl_set_text(handle, CURLOPT_URL, url)
         ccurl_set_text(handle, CURLOPT_CUSTOMREQUEST, method)

@@ -45,7 +45,7 @@ enum EndpointError: Error, Equatable, CustomStringConvertible {
 }
 
 /// Posts JSON to models and webhooks. Each request has a thread of its own, so that a slow server
-/// blocks none of the node's pools. Idle connections stay open, which saves a TLS handshake.
+/// blocks none of the node's pools.
 final class EndpointConnections: Sendable {
     struct Request: Sendable {
         let url: String
@@ -110,7 +110,8 @@ final class EndpointConnections: Sendable {
     }
 
     private let requestsMax: Int
-    private let state = Mutex<(running: Int, idle: [Handle])>((0, []))
+    private let running = Mutex(0)
+    private let idle = IdleConnections<Handle>()
 
     init(requestsMax: Int) { self.requestsMax = requestsMax }
 
@@ -124,20 +125,18 @@ final class EndpointConnections: Sendable {
 
     /// Returns the response, whatever its status.
     func send(_ request: Request) async throws(EndpointError) -> Response {
-        let handle: Handle? = state.withLock {
-            guard $0.running < requestsMax else { return nil }
-            $0.running += 1
-            return $0.idle.popLast() ?? Handle()
+        let handle: Handle? = running.withLock {
+            guard $0 < requestsMax else { return nil }
+            $0 += 1
+            return idle.take() ?? Handle()
         }
         guard let handle else { throw .busy }
         let (results, sink) = AsyncStream<Result<Response, EndpointError>>.makeStream()
         let abandonment = Abandonment()
         Thread.detachNewThread { [self] in
             let result = Self.perform(request, with: handle, abandonment)
-            state.withLock {
-                $0.running -= 1
-                $0.idle.append(handle)
-            }
+            idle.put(handle)
+            running.withLock { $0 -= 1 }
             sink.yield(result)
         }
         // libcurl's own timeout does not end the wait for a name server.
