@@ -137,9 +137,13 @@ package final class ShardMachine: StoredMachine {
     }
 
     package func commit() throws {
-        let position = store.state.feedPosition
+        let before = store.state
         let hasErased = try store.commit()
-        guard store.state.feedPosition > position || hasErased else { return }
+        let after = store.state
+        guard
+            after.feedPosition > before.feedPosition || hasErased
+                || before.nextDeliveryAt == nil && after.nextDeliveryAt != nil
+        else { return }
         for listener in listeners.withLock({ $0 }) {
             if hasErased { listener.feedRewritten(shard) }
             listener.shardChanged(shard)
@@ -183,7 +187,7 @@ extension ShardMachine {
 package protocol ShardListener: Sendable {
     /// Whether a client is watching the feeds and needs every change without delay.
     var isWatching: Bool { get }
-    /// Called when the shard's feed has new items.
+    /// Called when the shard's feed has new items, or its outbox is no longer empty.
     func shardChanged(_ shard: ShardID)
     /// Called when erasing a case has removed a person's name from existing items of the change
     /// feed. Cached copies of those items are now outdated.

@@ -147,11 +147,8 @@ package final class Features: Sendable {
         )
         OutboxService(cases: cases).register(in: &router)
         jobs.append {
-            mail.start()
             async let filing: Void = sentCopies.run()
-            await untilCancelled()
-            // Wait for email in flight, so that stopping a node causes no duplicates.
-            await mail.stop()
+            await mail.run()
             await filing
             await sentCopies.flush()
         }

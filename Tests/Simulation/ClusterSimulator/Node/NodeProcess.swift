@@ -240,7 +240,13 @@ final class NodeProcess: @unchecked Sendable {
                 tryTime: .seconds(3)
             )
             self.mails = mails
-            mails.start()
+            let (loop, interval) = (SimulatedLoop(self), type(of: mails).pollInterval)
+            loop.execute {
+                loop.scheduleRepeatedTask(initialDelay: .zero, delay: interval) { [weak mails] in
+                    guard let mails else { return $0.cancel() }
+                    mails.tick()
+                }
+            }
         }
     }
 

@@ -45,6 +45,7 @@ final class EmailSender: ShardListener, MailTransport {
     private let log: RateLimitedLogger
     private let senders = NIOThreadPool(numberOfThreads: OutboxScheduler<EmailSender>.mailsMax)
     private let scheduler = Mutex<OutboxScheduler<EmailSender>?>(nil)
+    private let alarm = JobAlarm()
 
     init(
         context: ServiceContext,
@@ -75,10 +76,18 @@ final class EmailSender: ShardListener, MailTransport {
 
     func shardChanged(_ shard: ShardID) {
         let route = context.shards[Int(shard.rawValue)]
+        guard hasUnsent(route) else { return }
+        alarm.ring()
         if isAnyDue(route, at: context.clock.now()) { scheduler.withLock { $0 }?.wake() }
     }
 
-    func start() {
+    private func hasUnsent(_ shard: GroupRoute<ShardMachine>) -> Bool {
+        isAnyDue(shard, at: .distantFuture)
+    }
+
+    /// Runs until its task is cancelled. It then waits for the emails in flight, so that stopping a
+    /// node causes no duplicates.
+    func run() async {
         senders.start()
         let scheduler = OutboxScheduler(
             context.shards,
@@ -88,16 +97,13 @@ final class EmailSender: ShardListener, MailTransport {
             tryTime: Self.tryTime
         )
         self.scheduler.withLock { $0 = scheduler }
-        scheduler.start()
-    }
-
-    /// Stops starting new attempts, and waits for the emails in flight.
-    func stop() async {
-        let scheduler = self.scheduler.withLock { scheduler in
-            defer { scheduler = nil }
-            return scheduler
-        }
-        await scheduler?.stop()
+        let interval = Duration(OutboxScheduler<EmailSender>.pollInterval)
+        repeat {
+            scheduler.tick()
+            if context.shards.contains(where: hasUnsent) { alarm.ring() }
+        } while await context.wait(for: alarm, after: interval)
+        self.scheduler.withLock { $0 = nil }
+        await scheduler.stop()
         do {
             try await senders.shutdownGracefully()
         } catch {

@@ -56,7 +56,7 @@ where Transport.Machine.Command == ShardCommand, Transport.Machine.Answer == Sha
     package static var mailsMax: Int { 4 }
     /// The interval between polls for email that is due to be sent. A newly queued email does not
     /// wait for the next poll.
-    private static var pollMilliseconds: Int64 { 1_000 }
+    package static var pollInterval: TimeAmount { .seconds(1) }
     /// The maximum number of attempts to record an email's delivery result in its shard. Together
     /// they outlast several leader elections. If all fail, the email is sent again.
     private static var reportsMax: Int { 20 }
@@ -112,7 +112,7 @@ where Transport.Machine.Command == ShardCommand, Transport.Machine.Answer == Sha
     /// - Parameters:
     ///   - shards: all shards, indexed by shard number.
     ///   - clock: the node's clock.
-    ///   - eventLoop: runs the polling timer.
+    ///   - eventLoop: runs the polls.
     ///   - transport: the transport that sends the email.
     ///   - tryTime: the maximum duration of an attempt, including the work before and after
     ///     sending.
@@ -130,18 +130,11 @@ where Transport.Machine.Command == ShardCommand, Transport.Machine.Answer == Sha
         self.tryTime = tryTime
     }
 
-    /// Starts polling for due email.
-    package func start() {
-        eventLoop.execute { [self] in
-            _ = eventLoop.scheduleRepeatedTask(
-                initialDelay: .zero,
-                delay: .milliseconds(Self.pollMilliseconds)
-            ) { [weak self] task in
-                guard let self, !state.withLock({ $0.isStopped }) else { return task.cancel() }
-                state.withLock { $0.held = [] }
-                wake()
-            }
-        }
+    /// Looks for due email, including those whose attempt has failed to start. Call it every
+    /// `pollInterval` while a shard has unsent email.
+    package func tick() {
+        state.withLock { $0.held = [] }
+        wake()
     }
 
     /// Stops starting new attempts, and waits for the emails in flight.
