@@ -24,6 +24,15 @@ extension BackupHead {
         return first...last
     }
 
+    /// The time before which the backup has every change, given what this node's replicas had applied
+    /// at `time`. Without a change it passes the restorable times, but only until the next heads are due,
+    /// because a node that hangs may have changes of other groups.
+    func completeUntil(applied: [(GroupID, LogIndex)], at time: Timestamp) -> Timestamp? {
+        guard let end = restorable?.upperBound else { return nil }
+        guard applied.allSatisfy({ $1 <= self[$0].mark.index }) else { return end }
+        return min(max(time, end), end + BackupLimits.idleInterval)
+    }
+
     /// A gap is a period whose log entries were lost before they were backed up. This range spans
     /// the latest gap of every Raft group. Nil if there are no gaps in the retained backup.
     package var gap: (from: Timestamp, until: Timestamp)? {
@@ -55,6 +64,7 @@ extension BackupHead {
 
 /// Decides in which rounds a node writes its head. A restore ends at the oldest mark of all groups,
 /// so a change in any group, seen in a replica or in another node's head, needs new marks from all nodes.
+/// While nothing changes, the interval doubles.
 struct HeadSchedule {
     /// The start of the last round that has stored a new mark for each group that the node leads.
     var writtenAt = Timestamp.zero
@@ -66,7 +76,7 @@ struct HeadSchedule {
         for group in head.groups.indices { head.groups[group].mark.time = .zero }
         if seen != (head, applied) { (seen, changedAt) = ((head, applied), now) }
         return head.isForked || now < writtenAt || writtenAt < changedAt + BackupLimits.settleTime
-            || writtenAt + BackupLimits.idleInterval <= now
+            || writtenAt + min(writtenAt - changedAt, BackupLimits.idleInterval) <= now
     }
 }
 

@@ -5,9 +5,9 @@ package enum BackupLimits {
     /// The interval between uploads of new log entries. It keeps the backup at most ten seconds
     /// behind, even if a leader election causes one upload to be missed.
     package static let interval = Duration.seconds(4)
-    /// The interval between an idle node's heads, which then only move the latest restorable time.
-    /// Even with the rounds that write and read it, the backup's age stays below the alert's 45 seconds.
-    static let idleInterval = TimeSpan.seconds(30)
+    /// The longest interval between an idle node's heads, which then only move the latest restorable
+    /// time. It must stay below `lagMax`.
+    static let idleInterval = TimeSpan.seconds(240)
     /// Heads are written in every round for this long after a change, so that each group's mark passes
     /// the change even if the nodes' clocks differ.
     static let settleTime = TimeSpan.seconds(6)

@@ -23,7 +23,7 @@ package final class Shipper: Sendable {
     /// The backup's current progress. It is copied to `published` after it has been saved to the
     /// backup target.
     let progress: Mutex<BackupHead>
-    private let published = Mutex<BackupHead?>(nil)
+    private let published = Mutex<(head: BackupHead?, completeUntil: Timestamp?)>((nil, nil))
     /// Its lock prevents concurrent runs of `ship`.
     private let round = Mutex(HeadSchedule())
     /// The Raft groups whose expired backup objects must still be deleted. A group is added when a
@@ -42,7 +42,10 @@ package final class Shipper: Sendable {
     }
 
     /// The backup progress of all nodes, as of the last successful call to `ship`. Nil until then.
-    package var head: BackupHead? { published.withLock { $0 } }
+    package var head: BackupHead? { published.withLock { $0.head } }
+
+    /// The backup has every change before this time. Nil until it can be restored.
+    package var completeUntil: Timestamp? { published.withLock { $0.completeUntil } }
 
     /// Runs one backup round. Reads all nodes' progress, uploads new log entries and the IDs
     /// of erased cases, then saves this node's progress. This is a blocking call.
@@ -63,10 +66,19 @@ package final class Shipper: Sendable {
                 head.merge(stored)
                 return head
             }
-            let applied = replicas.map { ($0.storedMachine as any MachineFile).applied.index }
             let time = clock.now()
-            guard schedule.isDue(known, applied: applied, at: time) || isLast else {
-                return published.withLock { $0 = known }
+            let applied = replicas.map {
+                ($0.group, ($0.storedMachine as any MachineFile).applied.index)
+            }
+            func publish(_ head: BackupHead) {
+                let until = head.completeUntil(applied: applied, at: time)
+                // The first change after a quiet time does not make that time incomplete.
+                published.withLock { old in
+                    old = (head, until.map { max($0, old.completeUntil ?? $0) })
+                }
+            }
+            guard schedule.isDue(known, applied: applied.map(\.1), at: time) || isLast else {
+                return publish(known)
             }
             let leaders = replicas.confirmedLeaders().map {
                 ($0, ($0.storedMachine as any MachineFile).applied.index)
@@ -84,7 +96,7 @@ package final class Shipper: Sendable {
                 return head
             }
             try repository.put(next, as: "heads/\(node)")
-            published.withLock { $0 = next }
+            publish(next)
             if leaders.count == replicas.count(where: \.leads) { schedule.writtenAt = time }
         }
     }

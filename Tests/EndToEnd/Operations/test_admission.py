@@ -43,9 +43,11 @@ def test_a_cluster_is_founded_grows_and_shrinks(peers):
     peers.says(4, "still answers, so it is not replaced")
     peers.stop(4)
     shutil.copy(peers.work / "secret", peers.work / "former")
+    rescue = contents(peers.work / "data-1/rescue.json")
     (peers.work / "secret").write_text(os.urandom(32).hex())
     for node in NODES:
         peers.says(node, "the cluster secret has changed")
+    until("the rescue file has the new secret", lambda: contents(peers.work / "data-1/rescue.json") != rescue)
     peers.launch(4, "--cluster-secret-file", "former")
     peers.says(4, "has another cluster secret")
     peers.stop(4)

@@ -7,6 +7,7 @@ import pytest
 from cluster import NODES, until
 
 CORE_PERCENT_MAX, DAILY_MB_MAX = 1.5, 50
+ALERT_MS = 45_000  # The age at which CaseClusterBackupFailing fires.
 # The first checkpoints and the first backup end within the first time. The second is long enough for the jobs that run every few minutes.
 SETTLING_SECONDS, MEASURED_SECONDS = 120, 600
 
@@ -38,4 +39,5 @@ def test_an_idle_node_of_three_is_cheap(cluster):
     costs = [(100 * (new[0] - old[0]) / MEASURED_SECONDS, (new[1] - old[1]) * 86_400 / MEASURED_SECONDS / 1e6) for old, new in zip(before, after, strict=True)]
     for node, (percent, megabytes) in zip(NODES, costs, strict=True):
         print(f"node {node}: {percent:.2f} % of a core (limit {CORE_PERCENT_MAX}), {megabytes:.1f} MB a day (limit {DAILY_MB_MAX})")
+    assert cluster.ctl("admin", "backup", "status")[0]["age_ms"] < ALERT_MS, "an idle backup looks late"
     assert all(percent < CORE_PERCENT_MAX and megabytes < DAILY_MB_MAX for percent, megabytes in costs)

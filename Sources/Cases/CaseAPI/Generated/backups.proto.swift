@@ -269,6 +269,7 @@ public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var gapFromMs: Int64 = 0
         internal var gapUntilMs: Int64 = 0
         internal var damagedBeforeMs: Int64 = 0
+        internal var ageMs: Int64 = 0
         internal var lostAttachments: [String] = []
         internal var drillRunning: Bool = false
 
@@ -277,6 +278,7 @@ public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
         internal func writeFields(to writer: inout ProtoWriter) {
             writer.plain(400, self.drillRunning)
             writer.repeated(20, self.lostAttachments)
+            writer.plain(16, self.ageMs)
             writer.plain(15, self.damagedBeforeMs)
             writer.plain(14, self.gapUntilMs)
             writer.plain(13, self.gapFromMs)
@@ -310,6 +312,7 @@ public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
             self.gapFromMs = try reader.plain(13)
             self.gapUntilMs = try reader.plain(14)
             self.damagedBeforeMs = try reader.plain(15)
+            self.ageMs = try reader.plain(16)
             self.lostAttachments = try reader.repeated(20)
             self.drillRunning = try reader.plain(400)
         }
@@ -353,7 +356,7 @@ public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.restorableFromMs }
         _modify { Box.makeUnique(&box); yield &box.value.restorableFromMs }
     }
-    /// The latest time that can be restored.
+    /// The latest time that can be restored. While nothing changes, it advances every four minutes.
     package var restorableUntilMs: Int64 {
         get { box.value.restorableUntilMs }
         _modify { Box.makeUnique(&box); yield &box.value.restorableUntilMs }
@@ -394,6 +397,11 @@ public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.damagedBeforeMs }
         _modify { Box.makeUnique(&box); yield &box.value.damagedBeforeMs }
     }
+    /// The time since the backup was last known to have every change, in milliseconds.
+    public var ageMs: Int64 {
+        get { box.value.ageMs }
+        _modify { Box.makeUnique(&box); yield &box.value.ageMs }
+    }
     /// Names the stored files of which no replica has a good copy, so that the backup gets none either.
     public var lostAttachments: [String] {
         get { box.value.lostAttachments }
@@ -416,7 +424,7 @@ public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "target", 2: "encrypted", 3: "keep_ms", 4: "requested_at", 5: "groups", 6: "groups_copied", 7: "restorable_from", 8: "restorable_until", 9: "problems", 10: "drill_requested_at", 11: "drill", 12: "verified_at", 13: "gap_from", 14: "gap_until", 15: "damaged_before", 20: "lost_attachments", 400: "drill_running"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "target", 2: "encrypted", 3: "keep_ms", 4: "requested_at", 5: "groups", 6: "groups_copied", 7: "restorable_from", 8: "restorable_until", 9: "problems", 10: "drill_requested_at", 11: "drill", 12: "verified_at", 13: "gap_from", 14: "gap_until", 15: "damaged_before", 16: "age_ms", 20: "lost_attachments", 400: "drill_running"] }
 }
 
 /// The options for opening a restored cluster.

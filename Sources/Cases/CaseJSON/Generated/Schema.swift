@@ -671,6 +671,7 @@ field BackupStatus 12 verified_at time nullable
 field BackupStatus 13 gap_from time nullable
 field BackupStatus 14 gap_until time nullable
 field BackupStatus 15 damaged_before time nullable
+field BackupStatus 16 age_ms int64
 field BackupStatus 20 lost_attachments string list
 field BackupStatus 400 drill_running bool
 field OpenRequest 1 dry_run bool

@@ -205,7 +205,7 @@ extension BackupStatus {
         set { restorableFromMs = newValue.milliseconds }
     }
 
-    /// The latest time that can be restored.
+    /// The latest time that can be restored. While nothing changes, it advances every four minutes.
     public var restorableUntil: Date? {
         get { Date?(milliseconds: restorableUntilMs) }
         set { restorableUntilMs = newValue.milliseconds }

@@ -220,13 +220,15 @@ extension BackupStatus {
             "\(target.location), \(encrypted ? "encrypted" : "not encrypted"), kept for \(TimeSpan(milliseconds: keepMs))"
         )
         // These times are in UTC, so that they can be pasted into casenode restore.
-        let age = Times.length(UInt64(max(0, Times.now.rawValue - restorableUntilMs)))
         lines.add(
             "restorable",
             restorableUntilMs == 0
                 ? "not known yet"
-                : "\(Times.utc(restorableFromMs)) to \(Times.utc(restorableUntilMs)) (\(age) ago)"
+                : "\(Times.utc(restorableFromMs)) to \(Times.utc(restorableUntilMs))"
         )
+        if restorableUntilMs > 0 {
+            lines.add("complete", "as of \(Times.length(UInt64(max(0, ageMs)))) ago")
+        }
         if gapUntilMs > 0 {
             lines.add("GAP", "\(Times.utc(gapFromMs)) to \(Times.utc(gapUntilMs))")
         }

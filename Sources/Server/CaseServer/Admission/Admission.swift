@@ -356,6 +356,8 @@ final class Admission: Sendable {
         guard state.withLock({ $0.secret.bytes != bytes || $0.server == nil }) else { return }
         await state.withLock { $0.server.take() }?.drain(within: .zero)
         try await listen(with: ClusterSecret(bytes))
+        // The rescue file holds the secret.
+        state.withLock { $0.running?.context }?.wakeJobs()
         logger.notice("the cluster secret has changed: only the new one admits nodes")
     }
 

@@ -90,7 +90,7 @@ struct MetricSources: Sendable {
         let state = context.system.machine.state
         page.gauge(
             "casecluster_backup_age_seconds",
-            "Seconds since the latest time that the backup can restore; -1 if there is no backup.",
+            "Seconds since the backup was last known to have every change; -1 if there is no backup.",
             backup.ageSeconds ?? -1
         )
         page.gauge(

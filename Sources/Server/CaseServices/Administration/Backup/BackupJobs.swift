@@ -41,6 +41,7 @@ package final class BackupJobs: Sendable {
     private let log: RateLimitedLogger
     private let state = Mutex(State())
     var context: ServiceContext { accounts.context }
+    private var rescueAlarm: JobAlarm { context.secretKeys.alarm }
     private var record: BackupRecord? { context.system.machine.version.state.backup }
     private var replicas: [any BackupSource] {
         [context.system.replica] + context.shards.compactMap { $0.local }
@@ -64,15 +65,11 @@ package final class BackupJobs: Sendable {
     /// The backup progress of all nodes, as last read from the backup storage.
     var head: BackupHead? { shipper?.head }
 
-    /// The age in seconds of the newest restore point that this node knows of. Nil if no backup is
-    /// configured.
+    /// The seconds since the backup was last known to have every change. Nil if there is no backup.
     package var ageSeconds: Int64? {
         record.map {
-            max(
-                0,
-                (context.clock.now() - (head?.restorable?.upperBound ?? $0.plan.requestedAt))
-                    .milliseconds / 1_000
-            )
+            let age = context.clock.now() - (shipper?.completeUntil ?? $0.plan.requestedAt)
+            return max(0, age.milliseconds / 1_000)
         }
     }
 
@@ -107,11 +104,17 @@ package final class BackupJobs: Sendable {
                 }
             }
             group.addTask { [self] in
-                repeat { await refreshRescueFile() } while await pause(BackupLimits.interval)
+                repeat {
+                    await refreshRescueFile()
+                } while await context.wait(for: rescueAlarm, after: BackupLimits.interval)
             }
             // Call `keepUnshipped` in its own loop. It must keep running even while the jobs above
             // hang on unresponsive backup storage.
-            while await pause(BackupLimits.interval) { keepUnshipped() }
+            let alarm = JobAlarm()
+            while await context.wait(for: alarm, after: BackupLimits.interval) {
+                keepUnshipped()
+                if record != nil { alarm.ring() }
+            }
             state.withLock { $0.isStopped = true }
         }
     }
@@ -130,6 +133,7 @@ package final class BackupJobs: Sendable {
     private func refreshRescueFile() async {
         do { try await rescue.refresh() } catch {
             log.notice("failed to write rescue.json", metadata: ["reason": "\(error)"])
+            rescueAlarm.ring()
         }
     }
 

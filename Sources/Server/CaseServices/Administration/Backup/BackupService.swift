@@ -49,6 +49,7 @@ struct BackupService: Sendable {
         status.groupsCopied = UInt32(head?.groupsCopied(since: record.plan.requestedAt) ?? 0)
         status.restorableFromMs = head?.restorable?.lowerBound.rawValue ?? 0
         status.restorableUntilMs = head?.restorable?.upperBound.rawValue ?? 0
+        status.ageMs = (jobs.ageSeconds ?? 0) * 1_000
         status.drillRunning =
             status.drillRequestedAtMs > status.drill.startedAt.rawValue
             || status.drill.startedAt > .zero && status.drill.finishedAt == .zero

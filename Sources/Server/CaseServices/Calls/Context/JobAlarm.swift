@@ -36,6 +36,9 @@ final class JobAlarms: Sendable {
 }
 
 extension ServiceContext {
+    /// Gives every job another round, after a change that no Raft group knows of.
+    package func wakeJobs() { alarms.ringAll() }
+
     /// Sleeps until a job has a reason for another round: its alarm rings, the system group applies
     /// a command, or the leader of a local replica changes. A job with work left rings its own alarm.
     ///

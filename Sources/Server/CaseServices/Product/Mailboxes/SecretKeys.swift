@@ -7,6 +7,8 @@ import Synchronization
 ///
 /// A node creates a key when it first encrypts a secret, and fetches missing keys from its peers.
 package final class SecretKeys: Sendable {
+    /// Rings when a key is added. It belongs to the job that writes the rescue file.
+    let alarm = JobAlarm()
     private let keys: Mutex<SecretKeyList>
     private let save: @Sendable ([UInt8]) throws -> Void
 
@@ -28,6 +30,7 @@ package final class SecretKeys: Sendable {
             guard next != list else { return }
             try save(next.encodedBytes)
             list = next
+            alarm.ring()
         }
     }
 

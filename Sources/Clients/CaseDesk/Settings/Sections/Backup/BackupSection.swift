@@ -20,7 +20,7 @@ struct BackupPages: SectionPages {
     static let retention = DurationControl(units: [.days], range: .days(1) ... .days(3_660))
     /// The page reports a problem if the backup lags behind the cluster by more than this many
     /// seconds.
-    private static let lagSecondsMax = 60.0
+    private static let lagSecondsMax: Int64 = 60
 
     let request: SettingsRequest
     let status: BackupStatus
@@ -101,7 +101,6 @@ struct BackupPages: SectionPages {
 
     private func extent(at location: String) -> HTML {
         let (from, until) = (status.restorableFromMs, status.restorableUntilMs)
-        let lag = session.now.timeIntervalSince1970 - Double(until) / 1_000
         let doubtful = max(status.gapUntilMs, status.damagedBeforeMs)
         var lines: [HTML] = [
             until == 0
@@ -118,7 +117,7 @@ struct BackupPages: SectionPages {
             let words = t.markup("Some times before \(Frame.time(doubtful)) can't be restored.")
             lines.append(#"<p class="soon">\#(words)</p>"#)
         }
-        if until > 0, lag > Self.lagSecondsMax {
+        if until > 0, status.ageMs > Self.lagSecondsMax * 1_000 {
             lines.append(SettingsPage.failure(t("The latest changes are not in the backup.")))
         }
         lines += status.problems.map {
