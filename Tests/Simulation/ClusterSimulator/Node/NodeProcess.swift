@@ -240,13 +240,7 @@ final class NodeProcess: @unchecked Sendable {
                 tryTime: .seconds(3)
             )
             self.mails = mails
-            let (loop, interval) = (SimulatedLoop(self), type(of: mails).pollInterval)
-            loop.execute {
-                loop.scheduleRepeatedTask(initialDelay: .zero, delay: interval) { [weak mails] in
-                    guard let mails else { return $0.cancel() }
-                    mails.tick()
-                }
-            }
+            mails.wake()
         }
     }
 
@@ -529,7 +523,14 @@ extension NodeProcess: ShardFactory {
         let machine = ShardMachine(store: store, files: recovery.files) { [weak self] in
             self?.failed($0)
         }
+        machine.listen(OutboxListener(process: self))
         return CheckedShard(machine, self)
+    }
+
+    private struct OutboxListener: ShardListener {
+        weak var process: NodeProcess?
+
+        func shardChanged(_ shard: ShardID) { process?.mails?.shardChanged(shard) }
     }
 
     func host(

@@ -45,7 +45,6 @@ final class EmailSender: ShardListener, MailTransport {
     private let log: RateLimitedLogger
     private let senders = NIOThreadPool(numberOfThreads: OutboxScheduler<EmailSender>.mailsMax)
     private let scheduler = Mutex<OutboxScheduler<EmailSender>?>(nil)
-    private let alarm = JobAlarm()
 
     init(
         context: ServiceContext,
@@ -74,16 +73,7 @@ final class EmailSender: ShardListener, MailTransport {
         return .nanoseconds(nodes * 60_000_000_000 / state.settings.emailRate)
     }
 
-    func shardChanged(_ shard: ShardID) {
-        let route = context.shards[Int(shard.rawValue)]
-        guard hasUnsent(route) else { return }
-        alarm.ring()
-        if isAnyDue(route, at: context.clock.now()) { scheduler.withLock { $0 }?.wake() }
-    }
-
-    private func hasUnsent(_ shard: GroupRoute<ShardMachine>) -> Bool {
-        isAnyDue(shard, at: .distantFuture)
-    }
+    func shardChanged(_ shard: ShardID) { scheduler.withLock { $0 }?.shardChanged(shard) }
 
     /// Runs until its task is cancelled. It then waits for the emails in flight, so that stopping a
     /// node causes no duplicates.
@@ -97,11 +87,9 @@ final class EmailSender: ShardListener, MailTransport {
             tryTime: Self.tryTime
         )
         self.scheduler.withLock { $0 = scheduler }
-        let interval = Duration(OutboxScheduler<EmailSender>.pollInterval)
-        repeat {
-            scheduler.tick()
-            if context.shards.contains(where: hasUnsent) { alarm.ring() }
-        } while await context.wait(for: alarm, after: interval)
+        // Opening a restored cluster releases its emails without a change in their shards.
+        let alarm = JobAlarm()
+        repeat { scheduler.wake() } while await context.wait(for: alarm, after: .seconds(1))
         self.scheduler.withLock { $0 = nil }
         await scheduler.stop()
         do {

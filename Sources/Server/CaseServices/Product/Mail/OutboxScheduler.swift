@@ -54,9 +54,9 @@ where Transport.Machine.Command == ShardCommand, Transport.Machine.Answer == Sha
 
     /// The maximum number of emails in flight.
     package static var mailsMax: Int { 4 }
-    /// The interval between polls for email that is due to be sent. A newly queued email does not
-    /// wait for the next poll.
-    package static var pollInterval: TimeAmount { .seconds(1) }
+    /// The interval between polls while an email is unsent. A newly queued email does not wait for
+    /// the next poll.
+    private static var pollInterval: TimeAmount { .seconds(1) }
     /// The maximum number of attempts to record an email's delivery result in its shard. Together
     /// they outlast several leader elections. If all fail, the email is sent again.
     private static var reportsMax: Int { 20 }
@@ -97,6 +97,7 @@ where Transport.Machine.Command == ShardCommand, Transport.Machine.Answer == Sha
         var isPolling = false
         /// True if `wake()` was called during the current poll, so another poll must follow.
         var pollsAgain = false
+        var isPollScheduled = false
         var isStopped = false
         var whenIdle: (@Sendable () -> Void)?
     }
@@ -130,13 +131,6 @@ where Transport.Machine.Command == ShardCommand, Transport.Machine.Answer == Sha
         self.tryTime = tryTime
     }
 
-    /// Looks for due email, including those whose attempt has failed to start. Call it every
-    /// `pollInterval` while a shard has unsent email.
-    package func tick() {
-        state.withLock { $0.held = [] }
-        wake()
-    }
-
     /// Stops starting new attempts, and waits for the emails in flight.
     package func stop() async {
         await withCheckedContinuation { waiter in
@@ -152,7 +146,27 @@ where Transport.Machine.Command == ShardCommand, Transport.Machine.Answer == Sha
 
     // MARK: Looking
 
-    /// Triggers a poll for due email. Safe to call from any thread.
+    /// Takes the notification of `ShardListener`. Safe to call from any thread.
+    package func shardChanged(_ id: ShardID) {
+        let shard = shards[Int(id.rawValue)]
+        guard hasUnsent(shard) else { return }
+        if transport.isAnyDue(shard, at: clock.now()) { wake() } else { schedulePoll() }
+    }
+
+    private func hasUnsent(_ shard: Shard) -> Bool { transport.isAnyDue(shard, at: .distantFuture) }
+
+    /// Followers poll too, because they may become the leader.
+    private func schedulePoll() {
+        guard state.withLock({ !$0.isStopped && !exchange(&$0.isPollScheduled, with: true) })
+        else { return }
+        eventLoop.scheduleTask(in: Self.pollInterval) { [weak self] in
+            guard let self else { return }
+            state.withLock { ($0.isPollScheduled, $0.held) = (false, []) }
+            wake()
+        }
+    }
+
+    /// Polls now, and then for as long as an email is unsent. Safe to call from any thread.
     package func wake() {
         let begins = state.withLock { state in
             defer { (state.pollsAgain, state.isPolling) = (state.isPolling, true) }
@@ -222,6 +236,7 @@ where Transport.Machine.Command == ShardCommand, Transport.Machine.Answer == Sha
             return state.pollsAgain
         }
         if pollsAgain { eventLoop.execute { [self] in poll() } }
+        if shards.contains(where: hasUnsent) { schedulePoll() }
     }
 
     // MARK: Carrying
