@@ -269,7 +269,7 @@ groups:
           runbook: Deploy/Guide/operations/backup.md#starting-it
 
       - alert: CaseClusterBackupFailing
-        expr: min by (job) (casecluster_backup_age_seconds) > 45 or max by (job) (casecluster_backup_failing) == 1
+        expr: max by (job) (casecluster_backup_age_seconds) > 45 or max by (job) (casecluster_backup_failing) == 1
         for: 30s
         labels: {severity: warning}
         annotations:

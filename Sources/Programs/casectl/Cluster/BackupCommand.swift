@@ -226,9 +226,7 @@ extension BackupStatus {
                 ? "not known yet"
                 : "\(Times.utc(restorableFromMs)) to \(Times.utc(restorableUntilMs))"
         )
-        if restorableUntilMs > 0 {
-            lines.add("complete", "as of \(Times.length(UInt64(max(0, ageMs)))) ago")
-        }
+        if restorableUntilMs > 0 { lines.add("age", Times.length(UInt64(max(0, ageMs)))) }
         if gapUntilMs > 0 {
             lines.add("GAP", "\(Times.utc(gapFromMs)) to \(Times.utc(gapUntilMs))")
         }
