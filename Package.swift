@@ -26,6 +26,11 @@ let base = [
     system("CCurl", pkgConfig: "libcurl", apt: "libcurl4-openssl-dev"),
     system("CGMime", pkgConfig: "gmime-3.0", apt: "libgmime-3.0-dev"),
     system("CJansson", pkgConfig: "jansson", apt: "libjansson-dev"),
+    .target(
+        name: "CJemallocSettings",
+        path: "Sources/Base/CJemallocSettings",
+        publicHeadersPath: "."
+    ),
     system("CNghttp2", pkgConfig: "libnghttp2", apt: "libnghttp2-dev"),
     system("COpenSSL", pkgConfig: "openssl", apt: "libssl-dev"),
     .target(
@@ -201,7 +206,8 @@ let programs = [
     program(
         "Sources/Programs/casenode",
         uses: [
-            "CaseAPI", "CaseBackup", "CaseClient", "CaseDesk", "CaseDirectory", "CaseHTTP",
+            "CJemallocSettings", "CaseAPI", "CaseBackup", "CaseClient", "CaseDesk", "CaseDirectory",
+            "CaseHTTP",
             "CaseServer", "CaseServices", "Primitives", "Translations", "ArgumentParser", "Logging",
             "ServiceLifecycle", "Yams",
         ]

@@ -29,6 +29,8 @@ final class IndexFile: Sendable {
 
     /// The number of pages that one call of `tidy` merges or frees.
     private static let tidyPagesMax = 128
+    /// The write-ahead log's length at which it is moved into the file: 1 MB, as each shard has one.
+    private static let walPagesMax = 256
 
     /// Without positions (`detail=none`), the file is a quarter smaller. Phrases are checked in the
     /// row's text instead.
@@ -64,7 +66,8 @@ final class IndexFile: Sendable {
             try translating {
                 try db.execute(
                     sql: """
-                        PRAGMA wal_autocheckpoint = 1000; PRAGMA journal_size_limit = 0;
+                        PRAGMA wal_autocheckpoint = \(Self.walPagesMax);
+                        PRAGMA journal_size_limit = 0;
                         PRAGMA secure_delete = OFF
                         """
                 )
