@@ -73,8 +73,10 @@ extension GetCase: CaseRead {
     static let method = CasesMethods.get
 
     func read(fromMemoryOf store: ShardStore, through index: LogIndex) -> Case? {
+        // A record counts only its unsent replies. A forward is known to the outbox alone.
         guard let record = store.busyCase(id, through: index),
-            CaseMachine.maySee(caller, record), !needsTables(record)
+            CaseMachine.maySee(caller, record), !needsTables(record),
+            !store.isCommitWanted, store.state.nextDeliveryAt == nil
         else { return nil }
         return answer(about: record)
     }
@@ -103,7 +105,7 @@ extension GetCase: CaseRead {
 
     func answer(about record: CaseRecord, in shard: ShardReader) throws -> Case {
         var answer = answer(about: record)
-        guard needsTables(record) else { return answer }
+        guard caller.role != .requester else { return answer }
         answer.draft = try draft(on: record, in: shard)
         if caller.role != .aiAgent, let entry = try shard.scheduledEntry(of: record),
             case .replyScheduled(let reply) = entry.event
@@ -113,7 +115,6 @@ extension GetCase: CaseRead {
             answer.scheduledReply?.resolves = reply.resolves
             answer.scheduledReply?.keepOpen = !reply.resolves && !reply.setsPending
         }
-        guard record.undelivered > 0 || !record.cc.isEmpty else { return answer }
         answer.deliveries = try shard.deliveries(of: record.id).map { Delivery($0) }
         return answer
     }

@@ -206,6 +206,13 @@ import Testing
             _ = try await awaitCase(scene, made.idText) { $0.deliveries.isEmpty }
             let keys = try scene.mails().map(\.externalKey)
             #expect(keys.count == 2 && Set(keys).count == 1, "the same Message-ID")
+
+            isBusy.withLock { $0 = true }
+            let forward = ForwardAction.with { ($0.to, $0.text) = ("lev@firm.example", "Se här.") }
+            _ = try await scene.node.execute(made.idText, .forward(forward), token: scene.agent)
+            _ = try await awaitCase(scene, made.idText) {
+                $0.deliveries.contains { $0.error.contains("451 later") }
+            }
         }
     }
 
