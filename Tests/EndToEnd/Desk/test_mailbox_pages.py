@@ -110,6 +110,9 @@ def first_answer(post, node, browser, pictures):
     expect(eva.page.locator("#viewer img")).to_have_attribute("src", f"{node.address}/cases/{case}/entries/1/attachments/1")
     pictures(eva, "viewer")
     eva.page.locator("#viewer button").click()
+    eva.page.get_by_role("link", name="stain.png", exact=True).click()
+    eva.page.locator("#viewer img").evaluate("image => image.src = image.src.replace(/1$/, '3')")  # That attachment is no picture.
+    eva.see("This picture can't be shown right now.")
     fake = eva.page.request.get(f"{node.address}/cases/{case}/entries/1/attachments/3").headers
     assert fake["content-type"] == "application/octet-stream" and fake["content-disposition"].startswith("attachment")
     return admin, eva, case, answer

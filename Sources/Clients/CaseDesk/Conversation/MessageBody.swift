@@ -161,7 +161,8 @@ struct MessageBody {
             // The attribute `download` would save an error page as the file. A new tab shows the
             // error, and closes by itself if the file arrives.
             let save: HTML = #"href="\#(address)?download=yes" target="_blank""#
-            let show: HTML = #"href="\#(address)" data-beside data-picture"#
+            let failure = t("This picture can't be shown right now.")
+            let show: HTML = #"href="\#(address)" data-beside data-picture="\#(failure)""#
             return """
                 <li>\(player)<a \(isPicture ? show : save)>\(picture)<span>\(file.fileName)</span></a>
                 <a class="link" \(save) aria-label="\(t("Download \(file.fileName)"))">\(t("Download")) · \(ending ?? "")\(size)</a></li>

@@ -100,7 +100,8 @@ addEventListener("click", event => {
   document.querySelector("#viewer")?.remove();
   const viewer = make("div", { id: "viewer", popover: "manual" }), title = link.textContent;
   const close = make("button", { textContent: `${title} ×`, onclick: () => viewer.remove() });
-  viewer.append(close, make("picture" in link.dataset ? "img" : "iframe", { src: link.href, title }));
+  const onerror = () => { viewer.remove(); link.focus(); say(link.dataset.picture); };
+  viewer.append(close, make("picture" in link.dataset ? "img" : "iframe", { src: link.href, title, onerror }));
   document.querySelector("main").append(viewer);
   viewer.showPopover();
   close.focus();
