@@ -44,7 +44,7 @@ package struct FileBucket: Sendable {
     }
 
     /// Returns nil if there is no such object. Throws `Damage` if it was changed, or has another's bytes.
-    /// The expected `size`, in bytes, sets the deadline.
+    /// The expected `size`, in bytes, sets the deadline and limits the download.
     package func get(_ name: String, size: UInt64 = 0) throws -> [UInt8]? {
         guard let stored = try store.send("GET", name, size: size) else { return nil }
         guard let bytes = repository.open(stored, name) else {

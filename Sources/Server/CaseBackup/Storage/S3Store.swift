@@ -20,8 +20,10 @@ final class S3Store: ObjectStore {
     private static let secondsMax = 600
     /// The slowest transfer that a request of a known size waits for, which is also 0.2 Mbit/s.
     private static let bytesPerSecondMin: UInt64 = 25_000
-    /// The size that the deadline of a listing's page allows for.
-    private static let pageBytes: UInt64 = 1 << 20
+    /// The size of a listing's page: 1,000 of the longest keys.
+    private static let pageBytes: UInt64 = 3 << 19
+    /// A response may exceed its expected size by this much, and this much of an error is parsed.
+    private static let errorBytesMax = 16 << 10
 
     /// A libcurl handle, which keeps its connection open between requests.
     ///
@@ -79,8 +81,8 @@ final class S3Store: ObjectStore {
 
     func remove(_ name: String) throws { _ = try send("DELETE", name) }
 
-    /// Sends a request for one object. With its `size` in bytes, each attempt has a deadline that
-    /// fits it. Returns nil if the object does not exist.
+    /// Sends a request for one object. With its `size` in bytes, each attempt has a deadline and a
+    /// limit that fit it. Returns nil if the object does not exist.
     func send(
         _ method: String,
         _ name: String,
@@ -129,12 +131,14 @@ final class S3Store: ObjectStore {
             guard take(entries.filter { !$0.name.isEmpty }),
                 Self.elements("IsTruncated", page) != ["false"]
             else { return }
-            guard let next = keys.max(), next > last else {
-                throw BackupError("\(bucketURL): the server does not answer as S3 does")
-            }
+            guard let next = keys.max(), next > last else { throw foreignServer }
             (count, last) = (count + keys.count, next)
         }
         throw BackupError("\(bucketURL)/\(path) lists more than \(keysMax) objects")
+    }
+
+    private var foreignServer: BackupError {
+        BackupError("\(bucketURL): the server does not answer as S3 does")
     }
 
     /// Returns the text of every XML element called `name`. No unescaping is needed, because the
@@ -152,13 +156,22 @@ final class S3Store: ObjectStore {
         attempt: Int = 1
     ) throws -> [UInt8]? {
         let seconds = size.map { Self.stalledSecondsMax + Int($0 / Self.bytesPerSecondMin) }
-        let (code, status, response) = perform(
+        let bytes = min(Int(clamping: size ?? .max), BackupLimits.objectBytesMax)
+        var (code, status, response) = perform(
             method,
             bucketURL + path,
             body,
             try credentials.current(),
-            seconds: min(seconds ?? .max, Self.secondsMax)
+            seconds: min(seconds ?? .max, Self.secondsMax),
+            bytesMax: bytes + Self.errorBytesMax
         )
+        if code == CURLE_WRITE_ERROR {
+            if status == 200, method == "GET", path.hasPrefix("/") {
+                throw Damage("\(bucketURL)\(path) is too large")
+            }
+            guard status >= 300 else { throw foreignServer }
+            code = CURLE_OK
+        }
         if code == CURLE_OK, (200..<300).contains(status) { return response }
         let isTransient = code != CURLE_OK || status >= 500 || status == 429
         if isTransient, attempt < attemptsMax {
@@ -167,7 +180,8 @@ final class S3Store: ObjectStore {
         }
         guard code == CURLE_OK else { throw BackupError("\(bucketURL): \(Curl.reason(code))") }
         let reason: String
-        switch Self.elements("Code", String(decoding: response, as: UTF8.self)).first {
+        let error = String(decoding: response.prefix(Self.errorBytesMax), as: UTF8.self)
+        switch Self.elements("Code", error).first {
         case "NoSuchKey" where method != "PUT": return nil
         case "NoSuchBucket": reason = "there is no such bucket"
         case "InvalidAccessKeyId", "SignatureDoesNotMatch":
@@ -190,7 +204,8 @@ final class S3Store: ObjectStore {
         _ url: String,
         _ body: [UInt8],
         _ credentials: S3Credentials,
-        seconds: Int
+        seconds: Int,
+        bytesMax: Int
     ) -> (code: CURLcode, status: Int, body: [UInt8]) {
         let connection = idle.take() ?? Connection()
         defer { idle.put(connection) }
@@ -210,11 +225,6 @@ final class S3Store: ObjectStore {
             ]
             + (credentials.sessionToken.isEmpty
                 ? [] : ["x-amz-security-token: \(credentials.sessionToken)"])
-        return Curl.request(
-            handle,
-            headers: headers,
-            body: body,
-            bytesMax: BackupLimits.objectBytesMax
-        )
+        return Curl.request(handle, headers: headers, body: body, bytesMax: bytesMax)
     }
 }
