@@ -6,8 +6,6 @@ package enum StoreLimits {
     /// The number of damaged parts at which a check of the stored files stops. Naming each one reads
     /// a case's history.
     package static let damagedPartsMax = 256
-    /// The characters of a damaged file's name that a report shows, so that its case fits too.
-    static let shownNameMax = 100
     /// The maximum number of cases that one command processes when it fires timers, archives cases
     /// or releases them from their assignee. Applying such a command takes about 20 ms.
     package static let sweepPageMax = 500

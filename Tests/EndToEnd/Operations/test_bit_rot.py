@@ -123,7 +123,7 @@ def test_a_file_without_a_good_copy_is_refused_and_named_and_the_rest_is_saved(c
     start(cluster, 1, size=1)
     attachment, original = fill(cluster)
     flip(cluster, 1, INVOICE, HEADER, size=1)
-    named = f"the attachment invoice.txt of case {attachment[1]} is damaged"
+    named = f"attachment 1 in entry {attachment[2]} of case {attachment[1]} is damaged"
     assert "is damaged" in str(cluster.ctl("admin", "backup", "create", "backup")[0]["lost_attachments"])
     assert RUNBOOK in damage(cluster)[1]["reason"]
     for words, text in (attachment, INVOICE), (original, HEADER):
@@ -160,7 +160,7 @@ def test_the_nightly_comparison_names_the_odd_node_until_it_is_repaired(cluster)
     flip(cluster, 3, INVOICE)
     cluster.ctl("admin", "settings", "set", "archive-time", "every 2s")
     reason = until("the archive run finds the file", lambda: damage(cluster)).pop(3)["reason"]
-    assert f"invoice.txt of case {attachment[1]}" in reason and RUNBOOK in reason
+    assert f"of case {attachment[1]}" in reason and "invoice.txt" not in reason and RUNBOOK in reason
     cluster.ctl("admin", "settings", "set", "archive-time", "02:00")
     coordinator = status(cluster)["coordinator"]
     cluster.stop(coordinator)

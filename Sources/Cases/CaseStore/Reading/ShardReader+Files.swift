@@ -56,13 +56,20 @@ extension ShardReader {
         return try ObjectTable(sql: sql).find(part).map(FileContent.moved) ?? .missing
     }
 
-    /// Returns the name under which a case has a file, or nil if it has no such attachment.
-    package func name(ofFile digest: [UInt8], in id: CaseID) throws(StoreError) -> String? {
+    /// Returns a case's first attachment with this content. Its number in the entry counts from 1.
+    package func attachment(
+        ofFile digest: [UInt8],
+        in id: CaseID
+    ) throws(StoreError) -> (name: String, number: Int, entry: UInt64)? {
         var after: UInt64 = 0
         while true {
             let page = try entries(of: id, after: after, limit: .max, includeStaff: true)
-            let files = page.flatMap { $0.event.interaction?.attachments ?? [] }
-            if let file = files.first(where: { $0.sha256.bytes == digest }) { return file.fileName }
+            for entry in page {
+                let files = entry.event.interaction?.attachments ?? []
+                if let index = files.firstIndex(where: { $0.sha256.bytes == digest }) {
+                    return (files[index].fileName, index + 1, entry.number)
+                }
+            }
             guard let last = page.last else { return nil }
             after = last.number
         }
@@ -118,7 +125,8 @@ extension ShardReader {
         return digest
     }
 
-    /// Names a part's file and its case, for the operator.
+    /// Says where a part's file is, for the operator. It leaves out the file's name, because reports
+    /// outlast an erasure, and go to admins who may not read cases.
     package func describe(_ part: FilePart) throws(StoreError) -> String {
         switch part {
         case .original(let id, _): return "an original message of case \(id)"
@@ -129,9 +137,10 @@ extension ShardReader {
                 return try size(ofImage: file) == nil
                     ? "an upload that no case uses" : "the image \(ArticleImage.path(of: file))"
             }
-            let name = try self.name(ofFile: file.bytes, in: id) ?? "without a name"
+            let place = try attachment(ofFile: file.bytes, in: id)
+                .map { "attachment \($0.number) in entry \($0.entry)" }
             let others = cases.count > 1 ? " (and of \(cases.count - 1) more)" : ""
-            return "the attachment \(name.prefix(StoreLimits.shownNameMax)) of case \(id)\(others)"
+            return "\(place ?? "an attachment") of case \(id)\(others)"
         }
     }
 }

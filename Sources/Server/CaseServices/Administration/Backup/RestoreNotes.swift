@@ -15,7 +15,7 @@ package enum RestoreNotes {
         in shard: ShardReader,
         _ state: SystemState
     ) throws(StoreError) -> ShardCommand? {
-        guard let name = try shard.name(ofFile: digest, in: id) else { return nil }
+        guard let name = try shard.attachment(ofFile: digest, in: id)?.name else { return nil }
         let status = try shard.record(id)?.status
         let t = state.language(preferring: nil)
         let text = t(

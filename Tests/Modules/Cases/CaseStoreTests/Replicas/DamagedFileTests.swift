@@ -62,7 +62,7 @@ import Testing
         #expect(try content(of: part) == .damaged)
         let after = try fixture.store.checksum(at: before.index)
         #expect(after.checksum != nil && after.checksum != before.checksum)
-        let name = isAttachment ? "the attachment invoice.txt" : "an original message"
+        let name = isAttachment ? "attachment 1 in entry 1" : "an original message"
         let expected = DamagedFile(part: part, name: "\(name) of case \(id)")
         #expect(try fixture.store.damagedFiles() == [expected])
 
