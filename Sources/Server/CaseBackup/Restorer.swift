@@ -107,7 +107,9 @@ package struct Restorer: Sendable {
             ), plan.reached.time < time
         else { return }
         if let end = head.restorable?.upperBound, time > end, plan.reached.time >= end {
-            throw BackupError("the backup ends before \(time)\(extent)")
+            throw BackupError(
+                "the backup ends before \(time)\(extent). Leave out --at to restore all that it has"
+            )
         }
         let resumption = plans.filter { $0.reached.time < time }.compactMap(\.nextCopyAt).max()
         let choices: [String] = [plan.reached.time, resumption].compactMap(\.self).filter {

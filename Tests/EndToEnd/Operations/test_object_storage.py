@@ -5,11 +5,13 @@ import contextlib
 import datetime
 import hashlib
 import http.client
+import http.server
 import os
 import random
 import re
 import shutil
 import signal
+import threading
 import time
 import urllib.error
 import urllib.parse
@@ -132,10 +134,13 @@ def test_files_move_to_a_bucket_that_is_checked_and_watched(cluster, server):
     page, audit = desk("/settings/storage", **form), desk("/settings/audit")
     assert "1.1 MB are in the bucket" in page and "Stop moving files" in page
     assert "changed the object storage" in audit and "sesame" not in page + audit
+    set_bucket("s3://backups/new")
+    assert desk("/settings/audit").count("changed the object storage") > audit.count("changed the object storage"), "new credentials are audited"
+    cluster.refuses("must be apart from the files", "admin", "backup", "create", "s3://backups/new/backup")
 
     s3("PUT", f"backups/new/{largest}", moved[largest][:-1])
     until("the backup has the move", lambda: admin("Backups/Status")["restorable_until"] > after)
-    cluster.refuses(f"the attachment scan.bin of case {with_photo} is damaged in the object storage", "admin", "backup", "verify")
+    cluster.refuses(f"attachment 1 in entry 1 of case {with_photo} is damaged in the object storage", "admin", "backup", "verify")
     assert admin("Backups/Status")["drill"]["objects"] == 3 and keys("new") == moved.keys()
 
     server.kill()
@@ -143,6 +148,34 @@ def test_files_move_to_a_bucket_that_is_checked_and_watched(cluster, server):
     until("the problem is shown", lambda: has_problem(admin))
     metrics = f"http://{cluster.address(1, OPERATIONS)}/metrics"
     until("the metric shows it", lambda: b"object_storage_failing 1" in urllib.request.urlopen(metrics).read())
+
+
+def test_a_backup_keeps_its_server_and_its_folder(cluster, server, monkeypatch):
+    cluster.start([1], "--shards", "1")
+    target = cluster.ctl("admin", "backup", "create", "s3://backups/cases")[0]["target"]
+    cluster.refuses("must be apart from the backup", "admin", "storage", "set", "s3://backups/cases/files")
+    monkeypatch.delenv("AWS_ENDPOINT_URL")
+    assert cluster.ctl("admin", "backup", "create", "s3://backups/cases", "--keep", "90d")[0]["target"] == target
+
+
+def test_an_endless_response_is_cut_off_at_once(cluster):
+    class Bucket(http.server.BaseHTTPRequestHandler):
+        def do_GET(self):
+            self.send_response(int(self.path.split("/")[1]))
+            self.end_headers()
+            with contextlib.suppress(OSError):
+                while True:
+                    sent.append(self.wfile.write(b"<Code>" + b"A" * 100_000))
+
+    cluster.start([1], "--shards", "1")
+    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Bucket) as bucket:
+        threading.Thread(target=bucket.serve_forever, daemon=True).start()
+        for status, reason in (403, "the server answered 403"), (200, "choose an empty folder"):
+            sent = []
+            target = {"location": f"s3://{status}/files", "endpoint": f"http://127.0.0.1:{bucket.server_port}", "access_key": "test"}
+            assert reason in str(Api(cluster, "admin").send("Storage/Set", {"target": target, "secret": "x"})[1])
+            assert sum(sent) < 20_000_000, "more than the sockets' buffers hold"
+        bucket.shutdown()
 
 
 @pytest.mark.release(job="object-storage")
@@ -227,6 +260,8 @@ def test_an_older_rescue_file_restores_and_only_an_opened_cluster_deletes(cluste
     marker = s3("GET", "backups/new/casecluster-files")
     cluster.ctl("data-2/admin", "storage", "set", "s3://backups/new", nodes=[2])
     assert s3("GET", "backups/new/casecluster-files") == marker, "each write has a new nonce"
+    plan = cluster.run(*["table" if word == "json" else word for word in cluster.command("data-2/admin", "cluster", "open", "--dry-run", nodes=[2])])
+    assert "deleted from s3://backups/new. Objects that wait for this: 1." in plan
     admin("Backups/Open")
     until("the opened cluster deletes the object", lambda: keys("new") == moved.keys() - {erased})
     cluster.stop(2)

@@ -33,6 +33,12 @@ extension SystemState {
 }
 
 extension StorageTarget {
+    /// True if one folder is within the other, so that deleting it would take both.
+    package func overlaps(_ other: StorageTarget) -> Bool {
+        zip(location.split(separator: "/"), other.location.split(separator: "/")).allSatisfy(==)
+            && endpoint.split(separator: "/") == other.endpoint.split(separator: "/")
+    }
+
     /// True if both name the same folder on the same server.
     package func isSamePlace(as other: StorageTarget) -> Bool {
         location.split(separator: "/") == other.location.split(separator: "/")

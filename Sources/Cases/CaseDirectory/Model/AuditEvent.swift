@@ -150,7 +150,11 @@ extension SystemState {
         guard let by = stamped.by else { return }
         let after = auditedRow(of: stamped.command)?.record
         let hasRow = row.subject != .importRun
-        guard !hasRow || row.record?.encodedBytes != after?.encodedBytes else { return }
+        // The audited row has no credentials, so it can't show that they were replaced.
+        let setsSecret = if case .putStorage = stamped.command { true } else { false }
+        guard !hasRow || setsSecret || row.record?.encodedBytes != after?.encodedBytes else {
+            return
+        }
         // Keep customer data out of the audit trail. Check the directory entry both before and
         // after the change, because the change may turn a customer into staff or the reverse.
         let sides = [row.record, after].map { side in side.flatMap { isOfCustomer($0) ? nil : $0 } }

@@ -386,6 +386,8 @@ struct OriginalEmailCommand: SessionCommand {
         commandName: "original-email",
         abstract: "Write an entry's original email, or chat or call record, to standard output.",
         discussion: """
+            An email above 4 MiB is kept without its large attachments: casectl case attachment has them.
+
             EXAMPLES
               casectl case original-email ID 1 > first.eml
             """

@@ -53,7 +53,8 @@ struct BackupCommand: AsyncParsableCommand {
 
         func run() async throws {
             try await Session.run(global) { session in
-                let status = try await session.follow(session.client.backups.create(request())) {
+                let request = try await request(after: session.client.backups.status().target)
+                let status = try await session.follow(session.client.backups.create(request)) {
                     $0.groupsCopied < $0.groups && $0.problems.isEmpty
                         ? "\($0.groupsCopied) of \($0.groups) groups are copied" : nil
                 }
@@ -76,12 +77,13 @@ struct BackupCommand: AsyncParsableCommand {
             }
         }
 
-        private func request() throws -> CreateBackupRequest {
+        private func request(after present: StorageTarget?) throws -> CreateBackupRequest {
             var backup = CreateBackupRequest()
             backup.encrypt = encrypt
             backup.keepMs = keep.flatMap { TimeSpan($0) }?.milliseconds ?? 0
             if target.contains("://") {
-                (backup.target, backup.secret, backup.sessionToken) = s3.access(to: target)
+                (backup.target, backup.secret, backup.sessionToken) =
+                    s3.access(to: target, after: present)
             } else {
                 backup.target.location = Files.absolute(target)
             }
@@ -119,7 +121,7 @@ struct BackupCommand: AsyncParsableCommand {
             abstract:
                 "Run a drill: restore the backup on the coordinator's disk, and verify every case and file.",
             discussion:
-                "The drill reads the whole backup names each damaged or missing object, and repairs it from its spare. It also runs by itself once a week. The command exits with 65 if the drill finds anything."
+                "The drill reads the whole backup, names each damaged or missing object, and repairs it from its spare. It also runs by itself once a week. The command exits with 65 if the drill finds anything."
         )
 
         private static let rescueBytesMax = 64 << 10
@@ -208,7 +210,7 @@ extension BackupStatus {
         if drillRunning { return "\(drill.shards) of \(groups - 1) shards are verified" }
         if drill.finishedAt == .zero { return "none yet: run casectl backup verify" }
         return drill.error.isEmpty
-            ? "passed at \(Times.text(drill.finishedAt.rawValue)): \(drill.cases) cases restored, every audit chain intact\(drill.objects > 0 ? ", \(drill.objects) objects read from the object storage" : "")"
+            ? "passed at \(Times.text(drill.finishedAt.rawValue)): \(drill.cases == 1 ? "1 case" : "\(drill.cases) cases") restored, every audit chain intact\(drill.objects > 0 ? ", \(drill.objects) objects read from the object storage" : "")"
             : "FAILED at \(Times.text(drill.finishedAt.rawValue)): \(drill.error)"
     }
 

@@ -66,6 +66,14 @@ struct OpenCommand: AsyncParsableCommand {
             sendWaiting
             ? "They leave, under their old Message-IDs."
             : "They do NOT leave, and their cases go back to their assignees. --send-waiting sends them."
+        let storage = try await session.client.storage.status()
+        let bucket = storage.target.map {
+            """
+              5. Erased files are deleted from \($0.location). Objects that wait for this: \(storage.deletionsWaiting).
+                 The former cluster must be gone, because it uses the same objects.
+
+            """
+        }
         try Terminal.write(
             printable(
                 """
@@ -75,7 +83,7 @@ struct OpenCommand: AsyncParsableCommand {
                   3. Emails written since the restore, which leave: \(held.newEmails).
                      Emails that were waiting before, and may have arrived: \(held.waitingEmails).\(held.waitingEmails > 0 ? "\n     \(waiting)" : "")
                   4. Webhooks that are not paused send their events: see casectl webhook list.
-
+                \(bucket ?? "")
                 """,
                 keepLines: true
             )

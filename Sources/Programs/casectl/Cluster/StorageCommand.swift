@@ -43,14 +43,9 @@ struct StorageCommand: AsyncParsableCommand {
 
         func run() async throws {
             try await Session.run(global) { session in
-                var (request, s3) = (SetStorageRequest(), s3)
-                if let present = try await session.client.storage.status().target,
-                    present.location.split(separator: "/") == target.split(separator: "/")
-                {
-                    s3.endpoint = s3.endpoint ?? present.endpoint
-                    s3.region = s3.region ?? present.region
-                }
-                (request.target, request.secret, request.sessionToken) = s3.access(to: target)
+                var request = SetStorageRequest()
+                (request.target, request.secret, request.sessionToken) =
+                    s3.access(to: target, after: try await session.client.storage.status().target)
                 request.moveAfterMs = moveAfter.flatMap { TimeSpan($0) }?.milliseconds ?? 0
                 request.acceptMissing = acceptMissing
                 let status = try await session.client.storage.set(request)
@@ -98,18 +93,25 @@ struct S3Options: ParsableArguments {
     static let credentialsHelp =
         "S3 takes AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN; without them, each node uses its own role."
 
-    @Option(help: "The S3 server's URL. Default: AWS_ENDPOINT_URL, else Amazon's.")
+    @Option(help: "The S3 server's URL. Default: as before, or AWS_ENDPOINT_URL, else Amazon's.")
     var endpoint: String?
-    @Option(help: "The S3 region. Default: AWS_REGION, else us-east-1.") var region: String?
+    @Option(help: "The S3 region. Default: as before, or AWS_REGION, else us-east-1.") var region:
+        String?
 
-    func access(to location: String) -> (StorageTarget, secret: String, sessionToken: String) {
+    /// For the location of the `present` target, options that are left out keep their values.
+    func access(
+        to location: String,
+        after present: StorageTarget?
+    ) -> (StorageTarget, secret: String, sessionToken: String) {
+        let isSame = present?.location.split(separator: "/") == location.split(separator: "/")
+        let kept = isSame ? present : nil
         func variable(_ name: String) -> String {
             ProcessInfo.processInfo.environment["AWS_" + name] ?? ""
         }
         let target = StorageTarget(
             location: location,
-            endpoint: endpoint ?? variable("ENDPOINT_URL"),
-            region: region ?? variable("REGION"),
+            endpoint: endpoint ?? kept?.endpoint ?? variable("ENDPOINT_URL"),
+            region: region ?? kept?.region ?? variable("REGION"),
             accessKey: variable("ACCESS_KEY_ID")
         )
         return (target, variable("SECRET_ACCESS_KEY"), variable("SESSION_TOKEN"))

@@ -77,6 +77,9 @@ struct BackupService: Sendable {
         guard bounds.contains(keep) else {
             throw WireError.invalid("keep_ms", "takes \(bounds.lowerBound) to \(bounds.upperBound)")
         }
+        if let files = state.storage?.target, files.overlaps(target) {
+            throw WireError.invalid("target", "must be apart from the files in \(files.location)")
+        }
         let key = try await key(for: request, after: old?.plan)
         let place = RescueFile.Backup(
             target,

@@ -71,6 +71,9 @@ struct StorageService: Sendable {
                 sessionToken: request.sessionToken,
                 of: cluster
             )
+            if let backup = state.backup?.plan.target, backup.overlaps(target) {
+                throw BackupError("must be apart from the backup in \(backup.location)")
+            }
             if old?.target.isSamePlace(as: target) != true {
                 try await blocking(bucket.requireEmptyOrOwn)
                 if !request.acceptMissing { try await requireAllObjects(in: bucket) }
