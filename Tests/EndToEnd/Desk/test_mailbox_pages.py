@@ -112,7 +112,7 @@ def first_answer(post, node, browser, pictures):
     eva.page.locator("#viewer button").click()
     eva.page.get_by_role("link", name="stain.png", exact=True).click()
     eva.page.locator("#viewer img").evaluate("image => image.src = image.src.replace(/1$/, '3')")  # That attachment is no picture.
-    eva.see("This picture can't be shown right now.")
+    expect(eva.page.get_by_text("This picture can't be shown right now.").first).to_be_visible()
     fake = eva.page.request.get(f"{node.address}/cases/{case}/entries/1/attachments/3").headers
     assert fake["content-type"] == "application/octet-stream" and fake["content-disposition"].startswith("attachment")
     return admin, eva, case, answer
