@@ -29,8 +29,8 @@ final class IndexFile: Sendable {
 
     /// The number of pages that one call of `tidy` merges or frees.
     private static let tidyPagesMax = 128
-    /// The write-ahead log's length at which it is moved into the file: 1 MB, as each shard has one.
-    private static let walPagesMax = 256
+    /// The write-ahead log's length at which it is moved into the file. Each shard has one.
+    private static let walBytesMax = 256 << 10
 
     /// Without positions (`detail=none`), the file is a quarter smaller. Phrases are checked in the
     /// row's text instead.
@@ -60,17 +60,11 @@ final class IndexFile: Sendable {
         (configuration.readersMax, configuration.writerCacheKiB) = (1, 512)
         configuration.pagesMax = pagesMax
         file = try DatabaseFile(location, format: Self.format, configuration: configuration)
-        // No log depends on this file, so SQLite may checkpoint it by itself. Overwriting freed
-        // pages is needless, because an erasure replaces the whole file.
+        // Overwriting freed pages is needless, because an erasure replaces the whole file. The short
+        // timeout keeps a long search from holding up a checkpoint, and with it the indexer.
         try file.onWriter { db throws(StoreError) in
             try translating {
-                try db.execute(
-                    sql: """
-                        PRAGMA wal_autocheckpoint = \(Self.walPagesMax);
-                        PRAGMA journal_size_limit = 0;
-                        PRAGMA secure_delete = OFF
-                        """
-                )
+                try db.execute(sql: "PRAGMA secure_delete = OFF; PRAGMA busy_timeout = 100")
                 // A file that has tables takes this setting only by a VACUUM. A new one is tiny.
                 if try Int.fetchOne(db, sql: "PRAGMA auto_vacuum") == 0 {
                     try db.execute(sql: "PRAGMA auto_vacuum = INCREMENTAL; VACUUM")
@@ -103,19 +97,21 @@ final class IndexFile: Sendable {
 
     func close() throws(StoreError) { try file.close() }
 
-    /// Moves the write-ahead log into the file, and so frees its space.
+    /// Moves the write-ahead log into the file, and so frees its space. If a search is still
+    /// reading the log after the busy timeout, the rest stays for the next call.
     func checkpoint() throws(StoreError) {
         try file.onWriter { db throws(StoreError) in
-            try translating { _ = try db.checkpoint(.truncate) }
+            try translating { try db.execute(sql: "PRAGMA wal_checkpoint(TRUNCATE)") }
         }
     }
+
+    private var walBytes: Int { Self.status(of: file.location.walPath)?.st_size ?? 0 }
 
     // MARK: Tidying
 
     /// True if `tidy` would gain enough space to be worth its syncs.
     var isUntidy: Bool {
-        waste.withLock { $0.isMerging } || needsMerge
-            || Self.status(of: file.location.walPath)?.st_size ?? 0 > 128 << 10
+        waste.withLock { $0.isMerging } || needsMerge || walBytes > Self.walBytesMax / 2
     }
 
     /// A replaced row stays in FTS5's segments, and so does its deletion, until both are merged.
@@ -146,7 +142,7 @@ final class IndexFile: Sendable {
             waste.withLock { $0 = Waste(bytes: continues ? $0.bytes : 0, isMerging: isMerging) }
             return true
         }
-        if !hasMore { try checkpoint() }
+        if !hasMore || walBytes > Self.walBytesMax { try checkpoint() }
         return hasMore
     }
 
@@ -193,6 +189,7 @@ final class IndexFile: Sendable {
                 progress.erasedAt
             )
         }
+        if walBytes > Self.walBytesMax { try checkpoint() }
     }
 
     /// Returns the next rows in ascending order, until their texts reach `bytesMax`.
