@@ -184,15 +184,22 @@ package final class ShardStore: Sendable {
     }
 
     /// Returns a recently changed case from memory, and never waits.
-    /// Nil unless the memory has the case, and all entries through `index`.
-    package func busyCase(_ id: CaseID, through index: LogIndex) -> CaseRecord? {
+    /// Nil unless the memory has the case, and all entries through `index`. Only the file knows whose
+    /// emails are unsent, so a caller that `needsOutbox` also gets nil while the shard has any.
+    package func busyCase(
+        _ id: CaseID,
+        through index: LogIndex,
+        needsOutbox: Bool = false
+    ) -> CaseRecord? {
         #if CASECLUSTER_FAULTS
         if DeliberateFault.readIgnoresMemory.isOn {
             return try? read { reader throws(StoreError) in try reader.record(id) }
         }
         #endif
         return writer.useIfFree { open in
-            guard open.memory.state.appliedIndex >= index else { return nil }
+            guard open.memory.state.appliedIndex >= index,
+                !needsOutbox || open.memory.state.nextDeliveryAt == nil
+            else { return nil }
             return open.busyCase(id)?.record
         }
     }

@@ -73,19 +73,13 @@ extension GetCase: CaseRead {
     static let method = CasesMethods.get
 
     func read(fromMemoryOf store: ShardStore, through index: LogIndex) -> Case? {
-        // A record counts only its unsent replies. A forward is known to the outbox alone.
-        guard let record = store.busyCase(id, through: index),
-            CaseMachine.maySee(caller, record), !needsTables(record),
-            !store.isCommitWanted, store.state.nextDeliveryAt == nil
+        // Staff also get unsent emails, a draft and a scheduled reply, which are in the tables.
+        let isStaff = caller.role != .requester
+        guard let record = store.busyCase(id, through: index, needsOutbox: isStaff),
+            CaseMachine.maySee(caller, record),
+            !isStaff || record.draftEntry == 0 && record.schedule == nil
         else { return nil }
         return answer(about: record)
-    }
-
-    /// Whether the caller also gets a draft, a scheduled reply or unsent emails.
-    private func needsTables(_ record: CaseRecord) -> Bool {
-        caller.role != .requester
-            && (record.draftEntry > 0 || record.schedule != nil || record.undelivered > 0
-                || !record.cc.isEmpty)
     }
 
     private func answer(about record: CaseRecord) -> Case {
