@@ -56,11 +56,29 @@ extension AuditEventRecord {
     }
 }
 
-/// A row as the audit log keeps it, such as a team or queue.
+extension SystemRecord {
+    /// The row as the audit log keeps it.
+    fileprivate var withoutSecrets: SystemRecord {
+        switch self {
+        case .settings(let settings): return .settings(settings.withoutSecrets)
+        case .backup(var backup):
+            backup.plan.secret = []
+            backup.plan.key = []
+            backup.plan.sessionToken = []
+            return .backup(backup)
+        case .storage(var storage):
+            (storage.secret, storage.sessionToken) = ([], [])
+            return .storage(storage)
+        default: return item?.withoutSecrets.record ?? self
+        }
+    }
+}
+
+/// A row whose changes are audited, such as a team or queue.
 struct AuditedRow {
     let subject: AuditEventRecord.Subject
     let name: String
-    /// Nil if there is no such row.
+    /// Nil if there is no such row. It has its secrets, so that a replaced one counts as a change.
     let record: SystemRecord?
 }
 
@@ -84,23 +102,12 @@ extension SystemState {
         }
         switch command {
         case .setSettings:
-            return AuditedRow(
-                subject: .settings,
-                name: "",
-                record: .settings(settings.withoutSecrets)
-            )
+            return AuditedRow(subject: .settings, name: "", record: .settings(settings))
         case .putBackup, .stopBackup:
-            var plan = backup?.plan
-            plan?.secret = []
-            plan?.key = []
-            plan?.sessionToken = []
-            let record = plan.map { SystemRecord.backup(BackupRecord(plan: $0)) }
+            let record = backup.map { SystemRecord.backup(BackupRecord(plan: $0.plan)) }
             return AuditedRow(subject: .backup, name: "", record: record)
         case .putStorage, .stopStorage:
-            var record = storage
-            record?.secret = []
-            record?.sessionToken = []
-            return AuditedRow(subject: .storage, name: "", record: record.map { .storage($0) })
+            return AuditedRow(subject: .storage, name: "", record: storage.map { .storage($0) })
         case .openCluster:
             let record = restoration.map(SystemRecord.restoration)
             return AuditedRow(subject: .restoration, name: "", record: record)
@@ -110,14 +117,9 @@ extension SystemState {
             let record = TokenKey(rotations: rotatedKey?.rotations ?? 0)
             return AuditedRow(subject: .tokenKey, name: "", record: .tokenKey(record))
         case .addQuestion(_, let name):
-            let record = article(name)?.withoutSecrets.record
-            return AuditedRow(subject: .article, name: name, record: record)
+            return AuditedRow(subject: .article, name: name, record: article(name)?.record)
         case .skipEvent(_, let name):
-            return AuditedRow(
-                subject: .webhook,
-                name: name,
-                record: webhook(name)?.withoutSecrets.record
-            )
+            return AuditedRow(subject: .webhook, name: name, record: webhook(name)?.record)
         case .setPreferences(let id, _):
             return AuditedRow(subject: .user, name: id.rawValue, record: user(id)?.record)
         case .signInByProvider(_, let token):
@@ -140,7 +142,7 @@ extension SystemState {
             return AuditedRow(
                 subject: type.directoryKind.subject,
                 name: name,
-                record: found?.withoutSecrets.record
+                record: found?.record
             )
         }
     }
@@ -150,14 +152,12 @@ extension SystemState {
         guard let by = stamped.by else { return }
         let after = auditedRow(of: stamped.command)?.record
         let hasRow = row.subject != .importRun
-        // The audited row has no credentials, so it can't show that they were replaced.
-        let setsSecret = if case .putStorage = stamped.command { true } else { false }
-        guard !hasRow || setsSecret || row.record?.encodedBytes != after?.encodedBytes else {
-            return
-        }
+        guard !hasRow || row.record?.encodedBytes != after?.encodedBytes else { return }
         // Keep customer data out of the audit trail. Check the directory entry both before and
         // after the change, because the change may turn a customer into staff or the reverse.
-        let sides = [row.record, after].map { side in side.flatMap { isOfCustomer($0) ? nil : $0 } }
+        let sides = [row.record, after].map { side in
+            side.flatMap { isOfCustomer($0) ? nil : $0.withoutSecrets }
+        }
         let shown = sides[1] ?? sides[0]
         let change = AuditEventRecord(
             number: meta.changes + 1,

@@ -57,6 +57,21 @@ import Testing
     }
 
     /// The audit chain must hold no customer data, so that an erasure has nothing to remove there.
+    @Test func aNewPasswordIsAuditedButNotKept() throws {
+        var cluster = TestCluster.founded()
+        var mailbox = MailboxRecord(email: "help@example.com", connectedAt: .zero)
+        for password in ["sesame 1", "sesame 2"] {
+            mailbox.secret = Array(password.utf8)
+            cluster.ask(
+                .putMailbox(mailbox, queue: QueueID("default")),
+                key: String(password.suffix(1))
+            )
+        }
+        let found = try changes(cluster)
+        #expect(found.map(\.subject) == [.mailbox, .mailbox])
+        #expect(found.allSatisfy { $0.encodedBytes.firstRange(of: Array("sesame".utf8)) == nil })
+    }
+
     @Test func auditChainHoldsNoCustomerData() throws {
         var cluster = TestCluster.founded()
         cluster.ask(.putUser(.requester("kund", contacts: ["k@example.com"])), key: "1")
