@@ -10,8 +10,11 @@ import WebPages
 /// case, which proves that they may see it. If the cached version is newer, the row is sent when
 /// their stream reports that version.
 final class LiveRows: Sendable {
-    /// The maximum number of cached cases. The cache is cleared when it would exceed this.
+    /// The maximum number of cached cases. Above it, the older half is dropped.
     static let casesMax = 4_096
+    /// The age at which a case is dropped, so that the cache's size follows the load.
+    private static let ageMax = Duration.seconds(300)
+    private static let sweepInterval = Duration.seconds(60)
 
     /// The properties of a user that affect a row's HTML. Used as the cache key for rendered rows.
     private struct Readers: Hashable {
@@ -21,6 +24,7 @@ final class LiveRows: Sendable {
 
     private struct Known {
         let version: UInt64
+        let readAt = ContinuousClock.now
         /// The case, or nil if the user could no longer read it. In that event, a change after
         /// `version` must have removed their access.
         let record: Case?
@@ -34,6 +38,7 @@ final class LiveRows: Sendable {
 
     private let client: CaseClient
     private let cases = Mutex<[String: Known]>([:])
+    private let sweptAt = Mutex(ContinuousClock.now)
     /// The running reads, each with the version that was reported before it began.
     private let reads = Mutex<[String: (version: UInt64, task: Task<Void, any Error>)]>([:])
     private let receipts = SharedReads<String, NewChatMessages?>(pause: .milliseconds(10))
@@ -71,9 +76,18 @@ final class LiveRows: Sendable {
         let known = Known(version: version, record: found, lines: lines)
         cases.withLock { cases in
             guard version > cases[event.idText]?.version ?? 0 else { return }
-            if cases.count >= Self.casesMax { cases.removeAll(keepingCapacity: true) }
+            sweep(&cases, at: known.readAt)
             cases[event.idText] = known
         }
+    }
+
+    private func sweep(_ cases: inout [String: Known], at now: ContinuousClock.Instant) {
+        let isFull = cases.count >= Self.casesMax
+        guard isFull || now >= sweptAt.withLock({ $0 }) + Self.sweepInterval else { return }
+        let limit =
+            isFull ? cases.values.map(\.readAt).sorted()[cases.count / 2] : now - Self.ageMax
+        cases = cases.filter { $0.value.readAt > limit }
+        sweptAt.withLock { $0 = now }
     }
 
     private func get(_ caseID: String, _ session: Session) async throws -> Case? {
@@ -103,6 +117,8 @@ final class LiveRows: Sendable {
             // expired. Retry with this user's token.
             try await load(event, session)
         }
+        // A sweep may have dropped the case since `read`, and no later event need come.
+        if cases.withLock({ $0[event.idText] == nil }) { try await load(event, session) }
         let readers = Readers(
             language: session.t.code,
             isAssignee: event.assignee == session.me.name
