@@ -130,9 +130,10 @@ def test_files_move_to_a_bucket_that_is_checked_and_watched(cluster, server):
     assert "lacks 1 of 4 objects" in str(set_bucket("s3://backups/new"))
     s3("PUT", f"backups/new/{largest}", moved[largest])
     desk = open_desk(cluster, admin)
-    form = {"location": "s3://backups/new", "endpoint": os.environ["AWS_ENDPOINT_URL"], "access-key": "test", "secret": "s3-sesame"}
+    form = {"location": "s3://backups/new", "endpoint": os.environ["AWS_ENDPOINT_URL"], "access-key": "test", "secret": "s3-sesame",
+            "age": "2", "age.unit": "h"}
     page, audit = desk("/settings/storage", **form), desk("/settings/audit")
-    assert "1.1 MB are in the bucket" in page and "Stop moving files" in page
+    assert "1.1 MB are in the bucket" in page and "Stop moving files" in page and "after 2 hours" in page
     assert "changed the object storage" in audit and "sesame" not in page + audit
     set_bucket("s3://backups/new")
     assert desk("/settings/audit").count("changed the object storage") > audit.count("changed the object storage"), "new credentials are audited"
@@ -156,6 +157,17 @@ def test_a_backup_keeps_its_server_and_its_folder(cluster, server, monkeypatch):
     cluster.refuses("must be apart from the backup", "admin", "storage", "set", "s3://backups/cases/files")
     monkeypatch.delenv("AWS_ENDPOINT_URL")
     assert cluster.ctl("admin", "backup", "create", "s3://backups/cases", "--keep", "90d")[0]["target"] == target
+
+    admin = Api(cluster, "admin")
+    desk, form = open_desk(cluster, admin), {"step": "access", "endpoint": target["endpoint"], "access-key": "test"}
+    assert f'value="{target["endpoint"]}"' in desk("/settings/backup")
+    with pytest.raises(urllib.error.HTTPError) as failure:
+        desk("/settings/backup", secret="wrong", **form)
+    assert "refused the access key" in failure.value.read().decode()
+    assert "sesame" not in desk("/settings/backup", secret="s3-sesame", **form)
+    assert desk("/settings/audit").count("changed the backup") == 2
+    status = admin("Backups/Status")
+    assert status["encrypted"] and status["keep_ms"] == 90 * 86_400_000
 
 
 def test_an_endless_response_is_cut_off_at_once(cluster):

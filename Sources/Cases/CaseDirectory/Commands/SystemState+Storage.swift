@@ -33,15 +33,17 @@ extension SystemState {
 }
 
 extension StorageTarget {
+    /// The server, and then the parts of the folder's path.
+    private var place: [String] {
+        [endpoint.split(separator: "/").joined(separator: "/")]
+            + location.split(separator: "/").map(String.init)
+    }
+
     /// True if one folder is within the other, so that deleting it would take both.
     package func overlaps(_ other: StorageTarget) -> Bool {
-        zip(location.split(separator: "/"), other.location.split(separator: "/")).allSatisfy(==)
-            && endpoint.split(separator: "/") == other.endpoint.split(separator: "/")
+        min(place.count, other.place.count) > 1 && zip(place, other.place).allSatisfy(==)
     }
 
     /// True if both name the same folder on the same server.
-    package func isSamePlace(as other: StorageTarget) -> Bool {
-        location.split(separator: "/") == other.location.split(separator: "/")
-            && endpoint.split(separator: "/") == other.endpoint.split(separator: "/")
-    }
+    package func isSamePlace(as other: StorageTarget) -> Bool { place == other.place }
 }

@@ -42,9 +42,9 @@ struct StorageService: Sendable {
             status.localBytes += usage.localBytes
             status.deletionsWaiting += usage.deletionsWaiting
         }
+        status.moveAfterMs = (state.storage?.moveAfter ?? Self.moveAfterDefault).milliseconds
         guard let record = state.storage else { return status }
         (status.target, status.moving) = (record.target, record.isMoving)
-        status.moveAfterMs = record.moveAfter.milliseconds
         status.problem =
             context.problems(forAdmin: true).first { $0.kind == .objectStorage }?.reason ?? ""
         return status

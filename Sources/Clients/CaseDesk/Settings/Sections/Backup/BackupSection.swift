@@ -24,13 +24,14 @@ struct BackupPages: SectionPages {
 
     let request: SettingsRequest
     let status: BackupStatus
-    /// The form that starts a backup.
+    /// The form that starts a backup, or replaces the credentials of a running one.
     var form: Form
     var notice: HTML = .nothing
 
     static func load(_ calls: SettingsCalls) async throws -> Self {
         let status = try await calls.client.backups.status(options: calls.options)
-        return Self(request: calls.request, status: status, form: newForm(calls.t))
+        let form = status.target.map { Form(calls.t, S3Fields.values(of: $0)) } ?? newForm(calls.t)
+        return Self(request: calls.request, status: status, form: form)
     }
 
     /// The form as it first appears, with a new random key.
@@ -64,7 +65,7 @@ struct BackupPages: SectionPages {
 
     var html: HTML {
         let content: HTML =
-            status.target.map { "\(extent(at: $0.location))\(drill)\(stop)" } ?? start
+            status.target.map { "\(extent(at: $0.location))\(drill)\(access)\(stop)" } ?? start
         return SettingsPage(request: request, notice: notice, content: content).html
     }
 
@@ -152,6 +153,15 @@ struct BackupPages: SectionPages {
             """
     }
 
+    private var access: HTML? {
+        guard status.target?.location.hasPrefix("s3://") == true else { return nil }
+        let fields: HTML = "\(Frame.hidden("step", "access"))\(S3Fields.html(form))"
+        return """
+            <details class="fold apart"\(form["step"] == "access" ? " open" : "")><summary>\(Icon.down.html())\(t("Access to S3"))</summary><section>\
+            \(form.html(action: url(), key: key, submit: t("Save"), attributes: "data-plain", fields))</section></details>
+            """
+    }
+
     /// Stopping deletes the stored key, so it can't be undone with one click.
     private var stop: HTML {
         """
@@ -176,40 +186,51 @@ extension BackupPages {
         _ calls: SettingsCalls
     ) async throws -> Response {
         let (backups, options, t) = (calls.client.backups, calls.options, calls.t)
-        var (form, notice, status) = (newForm(t), HTML.nothing, HTTPResponse.Status.ok)
+        var notice = HTML.nothing
         switch typed["step"] {
         case "start": try await backups.verify(options: options)
         case "stop":
             try await backups.stop(options: options)
             notice = SettingsPage.success(t("The backup was stopped."))
-        case "create":
-            form = Form(t, typed)
-            let request = creation(&form)
-            status = .badRequest
-            guard form.isValid else { break }
-            let error = try await DeskRoutes.failure {
-                try await backups.create(request, options: options)
-            }
-            guard let error else {
-                return .redirect(to: calls.request.back ?? calls.url(nil, ["saved": "yes"]))
-            }
-            guard error.limit == nil else {
-                form.reject(error, fields: ["access_key": "access-key", "key": "encryption-key"])
-                break
-            }
-            if error.field == "target" {
-                form.reject("location", t("Check this location, or choose another."))
-            }
-            notice = SettingsPage.failure(
-                t("The backup could not be started."),
-                because: error.message
-            )
-            status = DeskRoutes.status(of: error)
+        case "create", "access": return try await save(typed, calls)
         default: break
         }
         var page = try await load(calls)
-        (page.form, page.notice) = (form, notice)
-        return Response(page.html, status: status)
+        page.notice = notice
+        return Response(page.html)
+    }
+
+    private static func save(_ typed: FormValues, _ calls: SettingsCalls) async throws -> Response {
+        var (page, request) = (try await load(calls), CreateBackupRequest())
+        let (t, isNew) = (calls.t, typed["step"] == "create")
+        page.form = Form(t, typed)
+        if isNew {
+            request = creation(&page.form)
+        } else if let location = page.status.target?.location {
+            // For the same location, the cluster keeps the key and the retention.
+            (request.target, request.secret) = S3Fields.read(&page.form, location: location)
+        } else {
+            return .redirect(to: calls.url(nil, [:]))
+        }
+        guard page.form.isValid else { return Response(page.html, status: .badRequest) }
+        let error = try await DeskRoutes.failure { [request] in
+            try await calls.client.backups.create(request, options: calls.options)
+        }
+        guard let error else {
+            return .redirect(to: calls.request.back ?? calls.url(nil, ["saved": "yes"]))
+        }
+        guard error.limit == nil else {
+            page.form.reject(error, fields: ["access_key": "access-key", "key": "encryption-key"])
+            return Response(page.html, status: .badRequest)
+        }
+        if isNew, error.field == "target" {
+            page.form.reject("location", t("Check this location, or choose another."))
+        }
+        page.notice = SettingsPage.failure(
+            isNew ? t("The backup could not be started.") : t("The bucket can't be used."),
+            because: error.message
+        )
+        return Response(page.html, status: DeskRoutes.status(of: error))
     }
 
     static var audit: [AuditDescriptions] {

@@ -19,7 +19,10 @@ extension SettingsSection {
 
 /// Sets the bucket and its credentials, and shows how much has moved there.
 struct StoragePages: SectionPages {
-    private static let age = DurationControl(units: [.days], range: .seconds(1) ... .days(3_660))
+    private static let age = DurationControl(
+        units: [.days, .hours],
+        range: .seconds(1) ... .days(3_660)
+    )
 
     let request: SettingsRequest
     let status: StorageStatus
@@ -28,11 +31,9 @@ struct StoragePages: SectionPages {
 
     static func load(_ calls: SettingsCalls) async throws -> Self {
         let status = try await calls.client.storage.status(options: calls.options)
-        let target = status.target ?? StorageTarget()
-        let values = FormValues([
-            "location": target.location, "endpoint": target.endpoint, "region": target.region,
-            "access-key": target.accessKey,
-        ])
+        var values = S3Fields.values(of: status.target ?? StorageTarget())
+        let span = TimeSpan(milliseconds: status.moveAfterMs)
+        values.replaceParts(of: "age", with: age.inputs(for: "\(span)", named: "age"))
         return Self(request: calls.request, status: status, form: Form(calls.t, values))
     }
 
@@ -40,7 +41,8 @@ struct StoragePages: SectionPages {
         let fields: HTML = """
             \(Frame.hidden("step", "set"))\
             \(form.field("location", t("Location"), hint: locationHint, isRequired: true, attributes: S3Fields.verbatim))\
-            \(S3Fields.html(form))
+            \(S3Fields.html(form))\
+            \(Self.age.html(form.field("age", t("Move files after"))))
             """
         let submit = status.moving ? t("Save") : t("Start moving files")
         let content: HTML = """
@@ -95,10 +97,11 @@ struct StoragePages: SectionPages {
             page.form.reject("location", hint)
         }
         let (target, secret) = S3Fields.read(&page.form, location: location)
+        let ageMs = TimeSpan(age.stored(from: &page.form, named: "age"))?.milliseconds ?? 0
         guard page.form.isValid else { return Response(page.html, status: status) }
         let error = try await DeskRoutes.failure {
             try await calls.client.storage.set(
-                .with { ($0.target, $0.secret) = (target, secret) },
+                .with { ($0.target, $0.secret, $0.moveAfterMs) = (target, secret, ageMs) },
                 options: calls.options
             )
         }
@@ -137,6 +140,13 @@ struct StoragePages: SectionPages {
 /// The fields for a bucket's server and credentials, for the backup and the object storage.
 enum S3Fields {
     static let verbatim: HTML = #"autocomplete="off" spellcheck="false""#
+
+    static func values(of target: StorageTarget) -> FormValues {
+        FormValues([
+            "location": target.location, "endpoint": target.endpoint, "region": target.region,
+            "access-key": target.accessKey,
+        ])
+    }
 
     static func html(_ form: Form) -> HTML {
         let t = form.t
