@@ -7,8 +7,9 @@ import ProcessSupport
 /// original response.
 final class CreateLoad: Workload {
     static let workers = 2
-    /// The number of workers when a run asks for many cases.
-    static let busyWorkers = 16
+    /// The number of workers when a run asks for many cases. Under faults most of them wait, for a
+    /// slow link or for a shard without a leader.
+    static let busyWorkers = 256
     /// The chance, in percent, that a request with an unknown outcome is abandoned instead of
     /// retried.
     static let leftPercent = 50
