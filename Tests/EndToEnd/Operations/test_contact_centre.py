@@ -374,8 +374,10 @@ def test_nothing_is_lost_and_nothing_leaks_while_nodes_are_killed(post, rig, mon
         print(f"node 1 at most: {max(samples)[0]} MB, {max(sample[1] for sample in samples)} descriptors")
 
         until("the mailbox and the outbox are empty", lambda: not post.files("help") and not rig.ctl("sara", "email", "list"), PATIENCE)
-        until("all files are in the bucket", lambda: not centre.call("admin", "Storage/Status")["local_bytes"], PATIENCE)
-        centre.counts["objects in the bucket"] = centre.call("admin", "Storage/Status")["objects"]
+        with contextlib.suppress(AssertionError):  # It is checked at the end, so that it hides no loss.
+            until("all files are in the bucket", lambda: not centre.call("admin", "Storage/Status")["local_bytes"], PATIENCE)
+        storage = centre.call("admin", "Storage/Status")
+        centre.counts["objects in the bucket"] = storage["objects"]
         with concurrent.futures.ThreadPoolExecutor(4) as pool:
             versions = dict(zip((customer.case for customer in customers), pool.map(Customer.account, customers)))
         cases = sum(sum(group["cases_by_status"]) for group in centre.call("admin", "Cluster/Status")["groups"])
@@ -396,6 +398,7 @@ def test_nothing_is_lost_and_nothing_leaks_while_nodes_are_killed(post, rig, mon
         assert rig.ctl("admin", "backup", "verify")[0]["drill"]["cases"] == len(customers)
         rig.ctl("admin", "cluster", "verify")
         print(f"node 1 at rest, as (MB, descriptors, threads): {at_rest} before, {sizes(rig)} after")
+        assert not storage["local_bytes"], storage
         assert centre.counts["chats that the AI agent answered"] > centre.counts["customers by chat"] / 2
         if MINUTES >= LEVEL_MINUTES_MIN:
             assert memory[-1] <= memory[2] * GROWTH_MAX and max(samples)[0] <= MEGABYTES_MAX

@@ -8,7 +8,7 @@ import ReplicaStore
 ///
 /// Invariant: every stored file has a row in `file_uses`. That row has case ID 0 until a command
 /// attaches the file to a case. An article's image has a row with `imageHolder`, and all its chunks.
-/// Only a file that cases alone use moves to the bucket: see `ObjectTable`.
+/// Only a file that a case uses, and no article, moves to the bucket: see `ObjectTable`.
 struct AttachmentTable {
     /// How long an uploaded file is kept if no command attaches it to a case.
     private static let uploadLifetime = TimeSpan.days(1)
@@ -16,8 +16,8 @@ struct AttachmentTable {
     /// Stands in `file_uses` for the knowledge base. No case has this ID.
     static let imageHolder = -1
 
-    /// Selects the objects of attachments that no case but ?1 uses. Images and uploads have their
-    /// own chunks, so they need no object.
+    /// Selects the objects of attachments that no case but ?1 uses. Images have their own chunks,
+    /// and an upload of the same file is erased too, so neither needs the object.
     private static let unshared = """
         case_id = 0 AND NOT EXISTS (
             SELECT 1 FROM file_uses WHERE file = objects.file AND case_id > 0 AND case_id <> ?1

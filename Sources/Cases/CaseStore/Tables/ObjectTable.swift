@@ -12,9 +12,10 @@ struct ObjectTable {
     private typealias Key = (caseID: UInt64, file: [UInt8], number: UInt64)
 
     static let columns = "case_id, file, number, name, digest, size"
-    /// Selects the chunks that may move. Articles' images and unattached uploads stay.
+    /// Selects the chunks that may move: those that a case uses, but no article. A row for an
+    /// unattached upload does not count, because every repeated request leaves one.
     static let movable =
-        "NOT EXISTS (SELECT 1 FROM file_uses WHERE file = chunks.file AND case_id <= 0)"
+        "(SELECT min(case_id) FROM file_uses WHERE file = chunks.file AND case_id <> 0) > 0"
     private static let pageBytes: UInt64 = 4_096
 
     let sql: SQLConnection

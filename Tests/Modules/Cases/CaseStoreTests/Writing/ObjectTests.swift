@@ -97,6 +97,19 @@ import Testing
         #expect(try garbage() == [1, 2, 3, 4])
     }
 
+    @Test func aRepeatedUploadDoesNotHoldItsFileBack() throws {
+        try put()
+        let unattached = SHA256Digest(hashing: [3])
+        try fixture.apply(.putChunk(file: unattached, number: 0, bytes: [3]))
+        let parts = try fixture.read { try $0.movableParts(limit: 9) }.map(\.part)
+        #expect(parts.contains(chunk) && !parts.contains(.chunk(file: unattached, number: 0)))
+        let moved = try object(1)
+        try move(moved)
+        #expect(try content() == .moved(moved))
+        try erase(id)
+        #expect(try garbage() == [1])
+    }
+
     @Test func anImageKeepsItsBytesInTheShard() throws {
         try move(object(1))
         try put()
