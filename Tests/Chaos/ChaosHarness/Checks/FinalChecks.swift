@@ -35,13 +35,23 @@ struct FinalChecks: Sendable {
     /// Checks that each shard has all its replicas, and that they have the same rows once they have
     /// applied the same index.
     private func replicas() async throws -> [Violation] {
+        // A checksum reads every row, which may take longer than a command's deadline, and than the
+        // pause between two archive runs. Each run moves the shards' indexes.
+        _ = try await stage.insist("the end of the archive runs") {
+            try await stage.client("admin").cluster.setSetting("archive-time", to: "every 7d")
+        }
         let clock = ContinuousClock()
         let end = clock.now + Self.levelLimit
         var found: [UInt32: [UInt64: ShardChecksum]] = [:]
         repeat {
             found = [:]
             for slot in stage.cluster.slots {
-                let admin = try stage.client("admin", first: slot.index, alone: true)
+                let admin = try stage.client(
+                    "admin",
+                    first: slot.index,
+                    alone: true,
+                    deadline: Self.levelLimit
+                )
                 let rows = try await stage.insist("checksums of node \(slot.nodeID)") {
                     try await admin.cluster.checksums()
                 }
