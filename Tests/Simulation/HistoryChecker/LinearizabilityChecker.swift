@@ -124,14 +124,15 @@ package struct LinearizabilityChecker<Model: SequentialModel> {
     /// returned.
     private func candidates(_ steps: [Step], _ explained: Explained) -> [Int] {
         var firstAnswer = Int64.max
-        for index in steps.indices where !explained.contains(index) {
+        let remaining = explained.prefixCount..<steps.count
+        for index in remaining where !explained.contains(index) {
             // Stop at the first step that started after `firstAnswer`. Steps are sorted by start
             // time, so the remaining ones cannot lower `firstAnswer`.
             guard steps[index].invokedAt <= firstAnswer else { break }
             firstAnswer = min(firstAnswer, steps[index].returnedAt ?? .max)
         }
         var found: [Int] = []
-        for index in steps.indices {
+        for index in remaining {
             guard steps[index].invokedAt <= firstAnswer else { break }
             if !explained.contains(index) { found.append(index) }
         }
@@ -147,6 +148,12 @@ private struct Explained: Hashable {
     private var words: [UInt64]
 
     init(count: Int) { words = [UInt64](repeating: 0, count: (count + 63) / 64) }
+
+    /// The number of operations before the first that is not linearized.
+    var prefixCount: Int {
+        guard let word = words.firstIndex(where: { $0 != .max }) else { return words.count * 64 }
+        return word * 64 + (~words[word]).trailingZeroBitCount
+    }
 
     func contains(_ index: Int) -> Bool { words[index / 64] & 1 << UInt64(index % 64) != 0 }
 
