@@ -23,6 +23,8 @@ final class NodeProcess: @unchecked Sendable {
     private(set) var isAlive = true
     /// The process runs no events before this time.
     var pausedUntil: Int64 = 0
+    /// Raft messages that arrive before this time are lost.
+    var unreachableUntil: Int64 = 0
     /// No disk sync completes before this time.
     var stalledUntil: Int64 = 0
     private var ticks = 0
@@ -400,6 +402,7 @@ final class NodeProcess: @unchecked Sendable {
     // MARK: The outside
 
     func receive(_ message: Message, _ group: GroupID) {
+        guard world.now >= unreachableUntil else { return }
         plan(after: 0) { [self] in
             peers.heard(message.from)
             replica(of: group)?.receive(message)

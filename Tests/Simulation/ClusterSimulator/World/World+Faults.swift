@@ -12,6 +12,11 @@ extension World {
     /// clocks over the network, so they can be off by one round trip.
     private static let aheadMax: Int64 = 100
 
+    /// The pause after which a node's links break, and the time that it then needs to connect again,
+    /// in microseconds.
+    private static let linkTimeout: Int64 = 2_000_000
+    private static let reconnectTime: Int64 = 300_000
+
     func planFaults() {
         repeatedly(options.crashEvery) { [unowned self] in crashOne() }
         repeatedly(options.allDownEvery) { [unowned self] in
@@ -29,7 +34,10 @@ extension World {
         repeatedly(options.pauseEvery) { [unowned self] in
             guard let process = pick(nodes).process else { return }
             coverage[.pause] += 1
-            process.pausedUntil = now + draw(100_000...4_000_000)
+            let time = draw(100_000...4_000_000)
+            process.pausedUntil = now + time
+            let losesLinks = options.pausesBreakLinks && time > Self.linkTimeout
+            process.unreachableUntil = losesLinks ? process.pausedUntil + Self.reconnectTime : 0
             // Check stale reads right after the pause, while the node is still processing old
             // messages.
             process.plan(after: 0) { [unowned self, unowned process] in

@@ -70,6 +70,9 @@ package struct WorldOptions: Sendable {
     var cutsLogWrites = false
     var allDownEvery: Int64 = 0
     var pauseEvery: Int64 = 0
+    /// Whether a long pause loses the node's messages, so that a deposed leader resumes without the
+    /// news. Otherwise they wait for it.
+    var pausesBreakLinks = false
     var partitionEvery: Int64 = 0
     var stallEvery: Int64 = 0
     var fullEvery: Int64 = 0
@@ -208,6 +211,10 @@ package struct WorldOptions: Sendable {
             // receives when it resumes.
             keepNothing()
             (pauseEvery, hasWatchers, slowMachineFactor) = (1_500_000, true, 1)
+            // The regression seeds are among those whose messages wait.
+            pausesBreakLinks = ![6, 9, 10, 15].contains(seed % 16)
+            // `Staleness` knows when a deposed leader steps down only at the server's tick.
+            if pausesBreakLinks { tick = 25_000 }
             network.calm()
         case 88..<100:
             keepNothing()
