@@ -61,15 +61,12 @@ struct ClusterSimulation: ParsableCommand {
     func run() throws {
         if try prepare() { return }
         let first = seed ?? UInt64.random(in: 1...1_000_000_000)
-        print("first seed \(first)")
-        let clock = ContinuousClock()
-        let start = clock.now
-        var coverage = Coverage()
-        var (steps, answered, cases, count) = (UInt64(0), 0, 0, 0)
-        var next = first
-        while count < worlds {
-            let factor = complete && !coverage.missing.isEmpty ? Self.overtimeFactor : 1
-            guard clock.now - start < .seconds(seconds) * factor else { break }
+        var search = try Search.inherited() ?? Search(nextSeed: first)
+        if search.worlds == 0 { print("first seed \(first)") }
+        while search.worlds < worlds {
+            let factor = complete && !search.coverage.missing.isEmpty ? Self.overtimeFactor : 1
+            guard search.time < .seconds(seconds) * factor else { break }
+            let next = search.nextSeed
             let world = World(WorldOptions(seed: next))
             let report: WorldReport
             do {
@@ -83,18 +80,17 @@ struct ClusterSimulation: ParsableCommand {
                 print(
                     "seed \(next): \(report.steps) steps, \(report.answered) answered, "
                         + "\(report.cases) cases, trace \(String(report.traceHash, radix: 16)), "
-                        + "\(clock.now - start)"
+                        + "\(search.time)"
                 )
             }
-            coverage.add(report.coverage)
-            steps += report.steps
-            answered += report.answered
-            cases += report.cases
-            count += 1
-            next += 1
+            search.add(report)
+            if search.worlds % Search.worldsPerProcess == 0 { try search.continueInNewProcess() }
         }
-        summarise(coverage, steps, clock.now - start)
-        print("every guarantee held in \(count) worlds: \(cases) cases, \(answered) operations")
+        let coverage = search.coverage
+        summarise(coverage, search.steps, search.time)
+        print(
+            "every guarantee held in \(search.worlds) worlds: \(search.cases) cases, \(search.answered) operations"
+        )
         guard complete, !coverage.missing.isEmpty else { return }
         for encounter in coverage.missing { print("never met: \(encounter.rawValue)") }
         throw ExitCode.failure

@@ -94,7 +94,7 @@ package enum Encounter: String, CaseIterable, Sendable {
 }
 
 /// Counts how often each fault and rare code path was hit.
-package struct Coverage: Sendable {
+package struct Coverage: Codable, Sendable {
     private var counts = [UInt64](repeating: 0, count: Encounter.allCases.count)
 
     package init() {}
