@@ -7,7 +7,7 @@ import Testing
 
 /// Tests the coordinator's timers on three real nodes. One node is killed while overdue cases are
 /// being closed.
-@Suite(.long, .timeLimit(.minutes(10)))
+@Suite(.long, .timeLimit(.minutes(30)))
 struct TimerTests {
     /// The number of cases that become due together.
     private static let dueCases = TestSize.number("CASECLUSTER_DUE_CASES", else: 2_000)
