@@ -19,8 +19,8 @@ final class TimerCheck {
 
     private unowned let world: World
     private var seen: [ShardID: LogIndex] = [:]
-    /// The entries of each case that are reminders.
-    private var reminders: [CaseID: Set<UInt64>] = [:]
+    /// The entries of each case that are automatic emails: reminders, and an integration's replies.
+    private var unawaited: [CaseID: Set<UInt64>] = [:]
     /// Each case's changes, for the message of a failure.
     private var steps: [CaseID: [(action: ActionName, at: Timestamp)]] = [:]
     /// The time at which each case is due: a resolved case closes, a parked case resumes, or the
@@ -180,6 +180,8 @@ final class TimerCheck {
                     silences[item.caseID] = (since: item.at, isToRemind: command.mail != nil)
                 }
                 said(command, item)
+            case .reply where command.actor.role == .integration:
+                unawaited[item.caseID, default: []].insert(item.firstEntry)
             case .park(_, let until):
                 due[item.caseID] = until
                 silences[item.caseID] = nil
@@ -272,8 +274,8 @@ final class TimerCheck {
     private func byTimer(_ item: FeedItem, _ command: ShardCommand) {
         switch (item.action, command) {
         case (_, .endDelivery(let result))
-        where reminders[item.caseID]?.contains(result.entry) == true:
-            // The case does not wait for a reminder, and its delivery moves no time.
+        where unawaited[item.caseID]?.contains(result.entry) == true:
+            // The case does not wait for an automatic email, and its delivery moves no time.
             settle(item)
         case (.delivered, .endDelivery(let result)):
             undelivered[item.caseID, default: 0] -= 1
@@ -297,10 +299,10 @@ final class TimerCheck {
         case (.remind, .sweep(_, let asOf, _, _, _)):
             world.coverage[.customerReminded] += 1
             guard let time = reminder(of: item), time <= asOf else {
-                return world.fail("the customer of case \(item.caseID) is reminded early, or twice")
+                return fail(item, "the customer is reminded early, or twice")
             }
             silences[item.caseID]?.isToRemind = false
-            reminders[item.caseID, default: []].insert(item.firstEntry)
+            unawaited[item.caseID, default: []].insert(item.firstEntry)
         case (.noReply, .sweep(_, let asOf, _, _, _)):
             world.coverage[.silenceEnded] += 1
             check(item, asOf)
@@ -332,12 +334,14 @@ final class TimerCheck {
 
     private func check(_ item: FeedItem, _ asOf: Timestamp) {
         guard let time = due.removeValue(forKey: item.caseID) else {
-            return world.fail("the timer acts on case \(item.caseID) without a reason, or twice")
+            return fail(item, "the timer acts without a reason, or twice")
         }
-        if item.at < time || asOf < time {
-            let history = steps[item.caseID, default: []].map { "\($0.action) at \($0.at)" }
-            world.fail("the timer acts on case \(item.caseID) before \(time): \(history)")
-        }
+        if item.at < time || asOf < time { fail(item, "the timer acts before \(time)") }
+    }
+
+    private func fail(_ item: FeedItem, _ problem: String) {
+        let history = steps[item.caseID, default: []].map { "\($0.action) at \($0.at)" }
+        world.fail("case \(item.caseID): \(problem): \(history)")
     }
 }
 

@@ -12,8 +12,8 @@ extension World {
     /// clocks over the network, so they can be off by one round trip.
     private static let aheadMax: Int64 = 100
 
-    /// The pause after which a node's links break, and the time that it then needs to connect again,
-    /// in microseconds.
+    /// The pause after which a node's links can break, which is the timeout of a keepalive ping, and
+    /// the time that it then needs to connect again, in microseconds.
     private static let linkTimeout: Int64 = 2_000_000
     private static let reconnectTime: Int64 = 300_000
 
