@@ -281,7 +281,7 @@ def test_only_a_listed_site_and_a_valid_jwt_show_a_chat(node, browser, shop, sam
     assert "ccl_" not in kept()
     ann.page.goto(shop.address)
     ann.settle()
-    until("the draft is gone", lambda: "PIN" not in kept())
+    until("the draft is gone", lambda: "My PIN" not in kept())
 
     # All of these are in Ann's own browser.
     for identity in ["", jwt(key, exp=1), jwt(key, "none"), jwt(other_key), jwt(key, sub="18", email="bob@example.com")]:

@@ -47,7 +47,8 @@ import Testing
             try await crm.execute(id, ["reply": ["text": "Your parcel has left."]])
             let sent = try await outbox.email { $0.text.contains("Your parcel has left.") }
             check(sent["From"], has: "Nordlamp")
-            check(sent["From"] + sent.text, lacks: "CRM")
+            // A link's random letters can spell any short word.
+            check(sent["From"] + sent.text.replacing(/http\S+/, with: ""), lacks: "CRM")
             try await crm.execute(id, ["reply": ["text": "Wrong address!", "from_customer": true]])
             let record = try await crm.get(id)
             check(

@@ -9,7 +9,8 @@ import Testing
     /// The stream has begun no read, as when the cache still had the case at that moment.
     @Test func aChangeReachesTheDeskAlthoughTheCacheHasDroppedItsCase() async throws {
         try await withOffice { office, node in
-            let record = try await office.sam.cases.get(CaseID(checking: office.cases[0]))
+            // The first case is urgent, so its alert may change it at any moment.
+            let record = try await office.sam.cases.get(CaseID(checking: office.cases[1]))
             let token = try await node.admin.directory.issueToken(for: "sam").secret
             let me = User.with { ($0.name, $0.role) = ("sam", .supervisor) }
             let event = WatchEvent.with {
