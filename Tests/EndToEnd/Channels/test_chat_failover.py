@@ -156,6 +156,11 @@ def test_every_line_arrives_once_and_in_order_while_nodes_die(cluster, balancer,
                     until("all lines are shown", lambda: frame.evaluate("shown.length") >= 2 * numbers.stop)  # noqa: B023
                 until("the desk shows all lines",
                       lambda: desk.evaluate("Object.keys(shown).filter(text => /^(visitor|agent) /.test(text)).length") == 2 * numbers.stop)
+            except AssertionError:  # Tells a slow chat from one that has stopped.
+                for chat, frame in enumerate(frames):
+                    shown = frame.evaluate("shown")
+                    print(f"chat {chat} shows {len(shown)} lines;", *(f"{text} since {time.time() - at:.0f} s" for text, at in shown[-2:]))
+                raise
             finally:
                 done.set()
         delays = []
