@@ -148,7 +148,7 @@ def test_the_rendered_pods_survive_lost_volumes_growth_and_a_restore(pods, clust
     for name in ("admin.token", "tls/ca.pem"):
         run(*pods.inside(5, "tee", os.path.basename(name)), input=run(*pods.inside(0, "cat", name)))
     load = subprocess.Popen(pods.inside(5, "casebench", "reply", "--server", ",".join(f"cases-{n}.{DOMAIN}" for n in range(3)), "--ca", "ca.pem",
-                                        "--admin-token-file", "admin.token", "--in-flight", "4", "--cases", "64", "--rounds", "30", "--duration", "5s"),
+                                        "--admin-token-file", "admin.token", "--in-flight", "4", "--cases", "64", "--rounds", "60", "--duration", "5s"),
                             stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
     assert any("round 1 of" in line for line in load.stdout)
     pods.lose(1)
