@@ -13,7 +13,7 @@ import Testing
         options.shards = 3
         let onceEach = Dictionary(uniqueKeysWithValues: options.faults.map { ($0, 1) })
         while ChaosRun(options).plan.counts != onceEach { options.seed += 1 }
-        let report = try await ChaosRun(options).run { _ in }
+        let report = try await ChaosRun(options).run { print("chaos: \($0)") }
         #expect(report.violations == [])
         #expect(report.met == onceEach && report.encounters[.replaced] == 1)
         #expect(!report.writes.isEmpty)

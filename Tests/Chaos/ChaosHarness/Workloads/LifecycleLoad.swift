@@ -11,6 +11,9 @@ final class LifecycleLoad: Workload {
     static let workers = 3
     /// The number of operations after which the workload moves to a new case.
     static let operationsPerCase = 60
+    /// The number of unknown outcomes after which it moves on too. The checker may have to try each
+    /// subset of them, and on a starved machine most outcomes are unknown.
+    static let unknownPerCase = 6
     /// The percentage of commands that specify an expected version.
     static let versionPercent = 15
 
@@ -61,7 +64,7 @@ final class LifecycleLoad: Workload {
         }
     }
 
-    private static func command(
+    static func command(
         _ who: String,
         _ id: CaseID?,
         _ action: CaseAction,
@@ -98,14 +101,19 @@ final class LifecycleLoad: Workload {
         }
     }
 
+    static func isFull(_ history: [LifecycleModel.Step]) -> Bool {
+        history.count >= operationsPerCase
+            || history.count { $0.returnedAt == nil } >= unknownPerCase
+    }
+
     private func work(_ stage: BenchDirectory, _ worker: Int) async throws {
         var random = stage.random("lifecycle \(worker)")
         var number = 0
         while !stage.isOver {
-            let (id, count) = book.withLock { book in
-                (book.current, book.current.flatMap { book.histories[$0]?.count } ?? 0)
+            let (id, history) = book.withLock { book in
+                (book.current, book.current.flatMap { book.histories[$0] } ?? [])
             }
-            guard let id, count < Self.operationsPerCase else {
+            guard let id, !Self.isFull(history) else {
                 try await renew(stage, from: id)
                 await stage.rest()
                 continue
