@@ -371,9 +371,6 @@ def test_nothing_is_lost_and_nothing_leaks_while_nodes_are_killed(post, rig, mon
         sixths = [samples[len(samples) * part // 6:len(samples) * (part + 1) // 6] for part in range(6)]
         memory, descriptors, threads = zip(*([statistics.median_low(values) for values in zip(*sixth)] for sixth in sixths))
         print(f"node 1, the median of each sixth of {MINUTES:g} minutes: {memory} MB, {descriptors} descriptors, {threads} threads")
-        # The coordinator has some 50 descriptors more, so the median says mostly who had that role. A leak raises the quartile too.
-        descriptors = [round(statistics.quantiles([sample[1] for sample in sixth])[0]) for sixth in sixths]
-        print(f"node 1, the lower quartile of each sixth: {descriptors} descriptors")
         print(f"node 1 at most: {max(samples)[0]} MB, {max(sample[1] for sample in samples)} descriptors")
 
         until("the mailbox and the outbox are empty", lambda: not post.files("help") and not rig.ctl("sara", "email", "list"), PATIENCE)
