@@ -51,6 +51,10 @@ class Centre:
     def __init__(self, rig, post):
         self.rig, self.post = rig, post
         self.is_closed, self.counts, self.delays = threading.Event(), collections.Counter(), collections.defaultdict(list)
+        self.coordinator = None  # Unknown during a fault.
+
+    def find_coordinator(self):
+        return until("a coordinator", lambda: self.call("admin", "Cluster/Status")["coordinator"])
 
     def bearer(self, user):
         return {"Authorization": f"Bearer {self.rig.token_file(user).read_text().strip()}"}
@@ -292,7 +296,7 @@ def disturb(centre, is_over):
     rig, draw = centre.rig, random.Random(SEED)
     while not is_over.wait(draw.uniform(*FAULT_SECONDS)):
         assert all(process.poll() is None for process in rig.processes.values()), "a node has ended by itself"
-        coordinator = until("a coordinator", lambda: centre.call("admin", "Cluster/Status")["coordinator"])
+        coordinator, centre.coordinator = centre.find_coordinator(), None
         node = draw.choice([coordinator, draw.choice(NODES[1:])])
         if node == 1:
             rig.processes[1].send_signal(signal.SIGSTOP)
@@ -304,6 +308,7 @@ def disturb(centre, is_over):
             rig.restart(node)
         centre.counts["pauses of node 1" if node == 1 else "kills of the coordinator" if node == coordinator else "kills of another node"] += 1
         rig.await_ready()
+        centre.coordinator = centre.find_coordinator()
 
 
 def sizes(rig):
@@ -313,7 +318,7 @@ def sizes(rig):
 
 
 def be_busy(centre):
-    """Returns the customers, and node 1's sizes at each one's arrival."""
+    """Returns the customers, and at each one's arrival node 1's sizes, followed by the coordinator."""
     draw, is_over, customers, samples, ended = random.Random(SEED), threading.Event(), [], [], queue.SimpleQueue()
 
     def begin(*task):
@@ -336,11 +341,11 @@ def be_busy(centre):
                 customers.append(Customer(centre, number))
                 conversations.append(begin(getattr(customers[-1], channel)))
                 centre.counts[f"customers by {channel}"] += 1
-                samples.append(sizes(centre.rig))
+                samples.append((*sizes(centre.rig), centre.coordinator))
                 raise_failures()
                 if (number + 1) % round(CUSTOMERS_A_MINUTE) == 0:
                     waiting = sum(not one.done() for one in conversations[1:])
-                    print(f"after {time.monotonic() - began:.0f} s: {number + 1} customers, {waiting} of them waiting; node 1: {samples[-1]}")
+                    print(f"after {time.monotonic() - began:.0f} s: {number + 1} customers, {waiting} of them waiting; node 1 and the coordinator: {samples[-1]}")
             is_over.set()
             until("all conversations end", lambda: raise_failures() or all(future.done() for future in conversations), 3 * PATIENCE)
         except AssertionError:
@@ -369,9 +374,16 @@ def test_nothing_is_lost_and_nothing_leaks_while_nodes_are_killed(post, rig, mon
             delays.sort()
             print(f"{name}: median {delays[len(delays) // 2]:.2f} s, p99 {delays[len(delays) * 99 // 100]:.2f} s, longest {delays[-1]:.2f} s")
         sixths = [samples[len(samples) * part // 6:len(samples) * (part + 1) // 6] for part in range(6)]
-        memory, descriptors, threads = zip(*([statistics.median_low(values) for values in zip(*sixth)] for sixth in sixths))
+        memory, descriptors, threads = zip(*([statistics.median_low(sample[size] for sample in sixth) for size in range(3)] for sixth in sixths))
         print(f"node 1, the median of each sixth of {MINUTES:g} minutes: {memory} MB, {descriptors} descriptors, {threads} threads")
-        print(f"node 1 at most: {max(samples)[0]} MB, {max(sample[1] for sample in samples)} descriptors")
+        # The coordinator's jobs hold descriptors of their own, so each role is compared with itself.
+        opened = {}
+        for role, nodes in {"as the coordinator": NODES[:1], "otherwise": NODES[1:]}.items():
+            middle, last = ([sample[1] for sample in sixths[part] if sample[3] in nodes] for part in (2, 5))
+            if middle and last:
+                opened[role] = statistics.median_low(last) - statistics.median_low(middle)
+        print(f"node 1's descriptors, the last sixth less the third: {opened}")
+        print(f"node 1 at most: {(megabytes := max(sample[0] for sample in samples))} MB, {max(sample[1] for sample in samples)} descriptors")
 
         until("the mailbox and the outbox are empty", lambda: not post.files("help") and not rig.ctl("sara", "email", "list"), PATIENCE)
         with contextlib.suppress(AssertionError):  # It is checked at the end, so that it hides no loss.
@@ -401,5 +413,5 @@ def test_nothing_is_lost_and_nothing_leaks_while_nodes_are_killed(post, rig, mon
         assert not storage["local_bytes"], storage
         assert centre.counts["chats that the AI agent answered"] > centre.counts["customers by chat"] / 2
         if MINUTES >= LEVEL_MINUTES_MIN:
-            assert memory[-1] <= memory[2] * GROWTH_MAX and max(samples)[0] <= MEGABYTES_MAX
-            assert descriptors[-1] <= descriptors[2] + SPARE_DESCRIPTORS and threads[-1] <= threads[2] * GROWTH_MAX
+            assert memory[-1] <= memory[2] * GROWTH_MAX and megabytes <= MEGABYTES_MAX
+            assert max(opened.values()) <= SPARE_DESCRIPTORS and threads[-1] <= threads[2] * GROWTH_MAX
