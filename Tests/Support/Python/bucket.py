@@ -3,6 +3,7 @@ import contextlib
 import hashlib
 import json
 import os
+import re
 import shutil
 import subprocess
 
@@ -59,8 +60,16 @@ class S3Server:
         self.process.kill()
         self.process.wait()
 
+    def is_spinning(self):
+        """The parts of SeaweedFS 4.18 connect to its master twice. If the two connections overlap, it keeps a core busy from then on."""
+        changes = re.findall(r" ([+-]) client (\S+)", self.folder.with_suffix(".log").read_text())
+        return any("++" in "".join(sign for sign, name in changes if name == part) for _, part in changes)
+
     def __enter__(self):
         self.start()
+        if self.is_spinning():
+            self.kill()
+            self.start()
         return self
 
     def __exit__(self, *_):
