@@ -345,7 +345,7 @@ def be_busy(centre):
                 raise_failures()
                 if (number + 1) % round(CUSTOMERS_A_MINUTE) == 0:
                     waiting = sum(not one.done() for one in conversations[1:])
-                    print(f"after {time.monotonic() - began:.0f} s: {number + 1} customers, {waiting} of them waiting; node 1 and the coordinator: {samples[-1]}")
+                    print(f"after {time.monotonic() - began:.0f} s: {number + 1} customers, {waiting} waiting; node 1, coordinator: {samples[-1]}")
             is_over.set()
             until("all conversations end", lambda: raise_failures() or all(future.done() for future in conversations), 3 * PATIENCE)
         except AssertionError:
