@@ -153,9 +153,7 @@ def test_every_line_arrives_once_and_in_order_while_nodes_die(cluster, balancer,
                     reply.result()
                 online = [visitor.context.set_offline(False) or time.time() if is_offline else 0 for visitor in visitors]
                 for frame in frames:
-                    # The browsers can fill two cores and fall behind. That shows in the delays; a chat that stops is the fault.
-                    while (count := frame.evaluate("shown.length")) < 2 * numbers.stop:
-                        until("the next line is shown", lambda: frame.evaluate("shown.length") > count)  # noqa: B023
+                    until("all lines are shown", lambda: frame.evaluate("shown.length") >= 2 * numbers.stop)  # noqa: B023
                 until("the desk shows all lines",
                       lambda: desk.evaluate("Object.keys(shown).filter(text => /^(visitor|agent) /.test(text)).length") == 2 * numbers.stop)
             except AssertionError:  # Tells a slow chat from one that has stopped.
