@@ -115,12 +115,16 @@ package final class Node: Service, Sendable {
                 clock: clock,
                 logger
             )
+            var network: PeerNetwork?
             do {
-                return try await Node(assembly, operations, admission)
+                network = try PeerNetwork.make(assembly)
+                return try await Node(assembly, network, operations, admission)
             } catch {
+                // The event loops stay, as after `run`: NIO warns of a task on a stopped loop, and
+                // traps if a full disk refuses that warning.
+                await network?.stop()
                 assembly.ticker.abandon()
                 await assembly.close {}
-                try await assembly.group.shutdownGracefully()
                 throw error
             }
         } catch {
@@ -144,6 +148,7 @@ package final class Node: Service, Sendable {
 
     private init(
         _ parts: NodeAssembly,
+        _ network: PeerNetwork?,
         _ operations: Operations,
         _ admission: Admission?
     ) async throws {
@@ -156,7 +161,6 @@ package final class Node: Service, Sendable {
         clientAddress = parts.clientAddress
         certificate = NodeTLS.deskFiles(configuration, parts.directory)
         let startedAt = SystemClock.monotonicMilliseconds()
-        let network = try PeerNetwork.make(parts)
         self.network = network
         let node = parts.directory.nodeID
         let removal = Removal(node: node)
@@ -166,7 +170,7 @@ package final class Node: Service, Sendable {
         let peers: any PeerClient = calls ?? NoPeers()
         let factory = ReplicaFactory(parts, peers: network?.links ?? NoPeers())
         let system = Self.route(try await Self.system(factory, network, admission), node, peers)
-        replicaManager = try await Self.replicaManager(factory, network, system)
+        replicaManager = try Self.replicaManager(factory, system)
         context = ServiceContext(
             node: node,
             shards: replicaManager.routes,

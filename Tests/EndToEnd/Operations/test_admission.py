@@ -7,7 +7,7 @@ import socket
 
 import pytest
 
-from cluster import CASENODE, NODES, OPERATIONS, PEER, Cluster, contents, until
+from cluster import CASENODE, NODES, OPERATIONS, PATIENCE_SECONDS, PEER, Cluster, contents, until
 from rig import get
 
 
@@ -114,6 +114,14 @@ def test_a_disk_that_returns_during_its_replacement_stays(peers):
     peers.start([3])
     until("the successor has left", lambda: [node["node_id"] for node in peers.ctl("admin", "cluster", "status")[0]["nodes"]] == [1, 2, 3])
     assert peers.voters() == {1, 2, 3}
+
+
+def test_a_failed_start_ends_with_its_exit_code_while_a_peer_is_looked_up_and_the_output_is_full(peers):
+    peers.start(NODES, "--bootstrap")
+    peers.stop(3)
+    program = ["sh", "-c", 'exec "$@" 2>/dev/full', "sh", "env", peers.preload("lookups"), f"LATE_PORT={peers.port + PEER + 2}", *CASENODE]
+    peers.launch(3, "--shards", "5", program=program)
+    assert peers.processes[3].wait(PATIENCE_SECONDS) == 78
 
 
 def test_each_node_that_is_rolled_back_to_a_snapshot_stops_and_rejoins(peers):

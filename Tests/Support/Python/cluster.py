@@ -123,12 +123,16 @@ class Cluster:
     def run(self, *words):
         return subprocess.check_output([str(word) for word in words], cwd=self.work, text=True)
 
+    def preload(self, name):
+        """Compiles an interposer, and returns the variable that loads it."""
+        library = self.work / f"{name}.so"
+        if not library.exists():
+            self.run("gcc", "-shared", "-fPIC", "-o", library, ROOT / f"Tests/Chaos/Interposer/{name}.c", "-ldl")
+        return f"LD_PRELOAD={library}"
+
     def shifted(self, days=0, seconds=0):
         """The words that run a program with its clock shifted."""
-        timers = self.work / "timers.so"
-        if not timers.exists():
-            self.run("gcc", "-shared", "-fPIC", "-o", timers, ROOT / "Tests/Chaos/Interposer/timers.c", "-ldl")
-        return ["env", f"LD_PRELOAD={timers}", "NO_FAKE_STAT=1", "faketime", "-m", "--exclude-monotonic", "-f",
+        return ["env", self.preload("timers"), "NO_FAKE_STAT=1", "faketime", "-m", "--exclude-monotonic", "-f",
                 f"{days * 86_400 + seconds:+.0f}"]
 
     def launch(self, node, *options, program=CASENODE):
