@@ -95,7 +95,9 @@ extension StoreError: CustomStringConvertible {
             "log entry \(index) is no command that this program knows; run a newer one: \(error)"
         case .gap(let expected, let got): "expected log entry \(expected), got \(got)"
         case .diskFull: "the disk is full; nothing was changed"
-        case .inputOutput(let code, let message): "input or output failed (\(code)): \(message)"
+        // SQLite reports a full disk as an I/O error while it opens a file's shared memory.
+        case .inputOutput(let code, let message):
+            "input or output failed (\(code)): \(message); check the disk and its free space"
         case .corrupt(let detail): "the store is corrupt: \(detail)"
         case .busy: "the store was locked for too long"
         case .readerTooOld: "the read took too long; ask for a smaller page"

@@ -34,7 +34,9 @@ enum NodeTLS {
         guard !configuration.plaintext else { return nil }
         try makeIfMissing(folder, hosts: parts.hosts)
         let roots = configuration.clientRootsPath
-        return try TLSContext(
+        return try load(
+            roots.isEmpty ? "data-directory" : "client-roots",
+            [folder, roots],
             .server(
                 certificate: .file(folder + "/node.pem"),
                 key: .file(folder + "/node.key"),
@@ -48,7 +50,34 @@ enum NodeTLS {
     static func configured(_ configuration: NodeConfiguration) throws -> TLSContext? {
         let (certificate, key) = (configuration.certificatePath, configuration.keyPath)
         if certificate.isEmpty { return nil }
-        return try TLSContext(.server(certificate: .file(certificate), key: .file(key)))
+        return try load(
+            "certificate",
+            [certificate, key],
+            .server(certificate: .file(certificate), key: .file(key))
+        )
+    }
+
+    /// Creates a context. If a file is unusable, the error names the option and the paths.
+    private static func load(
+        _ option: String,
+        _ paths: [String],
+        _ settings: TLSConfiguration
+    ) throws -> TLSContext {
+        do {
+            return try TLSContext(settings)
+        } catch {
+            switch error {
+            case .file(let path, let code):
+                throw ConfigurationError(
+                    option: option,
+                    reason: "\(path): \(String(cString: strerror(code)))"
+                )
+            case .badCertificate(let reason):
+                let places = paths.filter { !$0.isEmpty }.joined(separator: " or ")
+                throw ConfigurationError(option: option, reason: "\(places): \(reason)")
+            default: throw error
+            }
+        }
     }
 
     /// Generates the CA and the certificate if they are missing. Reissues the certificate if the

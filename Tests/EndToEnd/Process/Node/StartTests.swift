@@ -152,6 +152,22 @@ struct StartTests {
 
     // MARK: Configuration
 
+    @Test func anUnusableCertificateIsNamed() async throws {
+        var options = try NodeProcess.Options()
+        options.hasTLS = true
+        try options.directory.write("sun", to: "bad.pem")
+        for (name, reason) in [("bad.pem", "no certificate"), ("missing.pem", "No such file")] {
+            let path = options.directory.path + "/" + name
+            for flags in [["--certificate", path, "--key", path], ["--client-roots", path]] {
+                options.arguments = ["--shards", "1"] + flags
+                try await options.expectRefusal(
+                    Self.configurationCode,
+                    saying: [flags[0], "\(path): \(reason)"]
+                )
+            }
+        }
+    }
+
     /// Flags override environment variables, which override the configuration file. Each source
     /// sets a different invalid host, so the start-up error shows which source was used.
     @Test func flagsWinOverTheEnvironmentOverTheFile() async throws {
