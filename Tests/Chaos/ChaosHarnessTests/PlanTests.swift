@@ -64,7 +64,7 @@ import Testing
     @Test func replayedPlanSlicesKeepTheOriginalFaults() {
         for known in KnownPiece.all {
             let whole = FaultPlan(
-                FaultPlan.Settings(seed: known.seed, lasts: known.lasts, kinds: KnownPiece.kinds)
+                FaultPlan.Settings(seed: known.seed, lasts: known.lasts, kinds: known.kinds)
             )
             let piece = whole.piece(known.window)
             #expect(!piece.faults.isEmpty, "\(known.found)")

@@ -147,7 +147,7 @@ struct Chaos: AsyncParsableCommand {
             if options.namedPlan == nil {
                 options.nodes = nodes
                 options.hosts = hosts
-                options.faults = try options.piece == nil ? kinds() : KnownPiece.kinds
+                if options.piece == nil { options.faults = try kinds() }
                 options.workloads = try workloads()
                 options.cases = cases
             }
@@ -173,6 +173,7 @@ struct Chaos: AsyncParsableCommand {
             return KnownPiece.all.map { piece in
                 var options = ChaosOptions(seed: piece.seed, lasts: piece.lasts)
                 options.piece = piece.window
+                options.faults = piece.kinds
                 return options
             }
         }

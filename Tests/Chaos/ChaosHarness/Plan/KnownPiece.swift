@@ -9,9 +9,8 @@ package struct KnownPiece: Sendable {
     package let window: Range<Int>
     /// A description of the bug that was found.
     package let found: String
-
-    /// The kinds of faults from which the plans were drawn. Another list gives other plans.
-    package static let kinds = FaultKind.allCases.filter { $0 != .rollback }
+    /// The kinds of faults from which the plan was drawn. Another list gives another plan.
+    package var kinds = FaultKind.allCases.filter { $0 != .rollback }
 
     /// All fault sequences that are replayed as regression tests, oldest first.
     package static let all = [
@@ -34,6 +33,13 @@ package struct KnownPiece: Sendable {
             window: 19_000..<21_000,
             found:
                 "the harness waited for itself: a disk replaced, another failed, and a power cut that held its node"
+        ),
+        KnownPiece(
+            seed: 20_270_103,
+            lasts: 6 * 60_000,
+            window: 270_000..<340_000,
+            found: "a node crashed: its start failed on a full disk, which also held its output",
+            kinds: FaultKind.allCases
         ),
     ]
 }
