@@ -1,9 +1,10 @@
-import CaseClient
 import Foundation
 import Primitives
 import ProcessSupport
 import TestTraits
 import Testing
+
+@testable import CaseClient
 
 /// Tests joining and replacing real nodes under client load.
 @Suite(.long, .timeLimit(.minutes(5)))
@@ -247,7 +248,9 @@ struct MembershipTests {
 
                 """
             let first = try await channel.intake.submit(.email(Array(text.utf8)))
-            let again = try await channel.intake.submit(.email(Array(text.utf8)))
+            // The node's own answer, because `submit` clears `duplicate` if it has had to retry.
+            let request = SubmitRequest.with { $0.contact = .email(Array(text.utf8)) }
+            let again = try await channel.write(IntakeMethods.submit, request, CaseCallOptions())
             #expect(first.id == again.id && again.duplicate)
         }
     }
