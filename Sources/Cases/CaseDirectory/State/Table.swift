@@ -41,7 +41,8 @@ package struct Table<Key: Hashable & Comparable & Sendable, Value: Sendable>: Se
 
     /// Returns the values that satisfy the condition, sorted by key.
     package func sorted(where condition: (Value) -> Bool) -> [Value] {
-        rows.filter { condition($0.value) }.sorted { $0.key < $1.key }.map(\.value)
+        if rows.isEmpty { return [] }
+        return rows.filter { condition($0.value) }.sorted { $0.key < $1.key }.map(\.value)
     }
 
     package var sortedKeys: [Key] { rows.isEmpty ? [] : rows.keys.sorted() }

@@ -15,6 +15,8 @@ package final class BackupJobs: Sendable {
 
     /// The shortest time between two rounds of a job.
     private static let roundPause = Duration.milliseconds(250)
+    /// The shortest time between two measurements of the logs that are kept for the backup.
+    private static let keepPause = Duration.seconds(1)
     /// For up to this long after `backup create`, uploads run without the usual pause, because an
     /// admin is waiting for the first backup.
     private static let eagerTime = TimeSpan.seconds(30)
@@ -89,6 +91,7 @@ package final class BackupJobs: Sendable {
         await withDiscardingTaskGroup { group in
             // The progress that a round of entries publishes decides when the other jobs are due.
             let others = [Job.copies: JobAlarm(), .drill: JobAlarm()]
+            let keeping = JobAlarm()
             for (job, alarm) in others {
                 group.addTask { [self] in
                     while await context.wait(for: alarm, after: Self.roundPause) {
@@ -101,6 +104,7 @@ package final class BackupJobs: Sendable {
                 while await context.wait(for: alarm, after: Self.roundPause, atMost: timeToShip) {
                     await poll(for: .entries)
                     for other in others.values { other.ring() }
+                    keeping.ring()
                 }
             }
             group.addTask { [self] in
@@ -110,10 +114,9 @@ package final class BackupJobs: Sendable {
             }
             // Call `keepUnshipped` in its own loop. It must keep running even while the jobs above
             // hang on unresponsive backup storage.
-            let alarm = JobAlarm()
-            while await context.wait(for: alarm, after: BackupLimits.interval) {
+            var limit: Duration? { record == nil ? nil : BackupLimits.interval }
+            while await context.wait(for: keeping, after: Self.keepPause, atMost: limit) {
                 keepUnshipped()
-                if record != nil { alarm.ring() }
             }
             state.withLock { $0.isStopped = true }
         }
@@ -167,7 +170,7 @@ package final class BackupJobs: Sendable {
         switch (job, shipper) {
         case (.entries, _) where isDue || isEager:
             state.withLock { $0.notBefore[job] = .now + BackupLimits.interval }
-            keepUnshipped()
+            if shipper == nil { keepUnshipped() }
             await attempt(job) { try await ship() }
             await reportProblem()
         case (.copies, let shipper?) where isDue: await copy(shipper)

@@ -7,6 +7,8 @@ import ShardRuntime
 /// them.
 struct ProblemReports: Sendable {
     private static let interval = Duration.seconds(1)
+    /// The further pause between measurements while no shard changes and nothing is wrong.
+    private static let idlePause = Duration.seconds(4)
     /// The pause before a report is repeated, or is replaced only because its words have changed.
     private static let repeatTime = Duration.seconds(30)
     /// The backup has a problem if it stays more than this far behind, for this long.
@@ -29,6 +31,8 @@ struct ProblemReports: Sendable {
 
     private func measure() async {
         var backupWasCurrentAt = ContinuousClock.now
+        var lastApplied: [LogIndex?] = []
+        let again = JobAlarm()
         repeat {
             var measured = machine() + context.nodeProblems.stoppedTriggers(at: context.clock.now())
             let state = context.system.machine.state
@@ -61,8 +65,11 @@ struct ProblemReports: Sendable {
                         : state.mailbox(address) != nil
                 }
             )
-            if state.member(context.node)?.problems != context.nodeProblems.own { alarm.ring() }
-        } while await pause(Self.interval)
+            let own = context.nodeProblems.own
+            if state.member(context.node)?.problems != own { alarm.ring() }
+            let applied = context.shards.map { $0.local?.machine.applied.index }
+            if exchange(&lastApplied, with: applied) != applied || !own.isEmpty { again.ring() }
+        } while await context.wait(for: again, after: Self.interval, atMost: Self.idlePause)
     }
 
     private func report() async {

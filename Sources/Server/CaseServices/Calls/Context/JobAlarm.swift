@@ -53,10 +53,22 @@ extension ServiceContext {
         atMost limit: Duration? = nil
     ) async -> Bool {
         alarms.all.withLock { $0[ObjectIdentifier(alarm)] = alarm }
-        guard await sleep(for: pause) else { return false }
-        let timer = limit.map { system.eventLoop.scheduleTask(in: TimeAmount($0), alarm.ring) }
+        let loop = system.eventLoop
+        let earliest = loop.now + TimeAmount(pause)
+        let timer = limit.map {
+            loop.scheduleTask(deadline: earliest + TimeAmount(max($0, .zero)), alarm.ring)
+        }
         defer { timer?.cancel() }
         var rings = alarm.rings.stream.makeAsyncIterator()
-        return await rings.next() != nil && !Task.isCancelled
+        // The ring is awaited before the pause, so that an idle job wakes once for a round.
+        guard await rings.next() != nil else { return false }
+        let left = earliest - loop.now
+        if left > .zero {
+            guard await sleep(for: Duration(left)) else { return false }
+            // The coming round also serves the rings during the pause.
+            alarm.ring()
+            await rings.next()
+        }
+        return !Task.isCancelled
     }
 }
