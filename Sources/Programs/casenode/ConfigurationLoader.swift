@@ -35,9 +35,10 @@ enum ConfigurationLoader {
         func error(_ reason: String) -> ConfigurationError {
             ConfigurationError(option: "config", reason: "\(path): \(reason)")
         }
+        let bytes = try NodeOption.contents(ofFile: path, for: "config")
         let root: Yams.Node?
         do {
-            root = try Parser(yaml: Data(contentsOf: URL(filePath: path))).singleRoot()
+            root = try Parser(yaml: Data(bytes)).singleRoot()
         } catch let cause {
             throw error("\(cause)")
         }

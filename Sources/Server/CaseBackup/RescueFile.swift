@@ -1,5 +1,6 @@
 import CaseAPI
 import Foundation
+import Primitives
 
 /// All that a restore or a new node needs besides the backup. Every node keeps it up to date as
 /// `rescue.json`, and the operator keeps a copy. No call returns it, because it opens the mailboxes.
@@ -39,6 +40,9 @@ package struct RescueFile: Codable, Equatable, Sendable {
             throw BackupError("is no rescue file, or is damaged")
         }
         guard file.caseclusterRescueFile == 1 else { throw BackupError("needs a newer casenode") }
+        guard file.secretKeys.allSatisfy({ $0.count == SealedBytes.keyBytes }) else {
+            throw BackupError("is damaged: secret_keys has a key of the wrong length")
+        }
         self = file
     }
 

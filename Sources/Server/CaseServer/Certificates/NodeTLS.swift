@@ -50,6 +50,9 @@ enum NodeTLS {
     static func configured(_ configuration: NodeConfiguration) throws -> TLSContext? {
         let (certificate, key) = (configuration.certificatePath, configuration.keyPath)
         if certificate.isEmpty { return nil }
+        for (option, path) in [("certificate", certificate), ("key", key)] {
+            _ = try NodeOption.contents(ofFile: path, for: option)
+        }
         return try load(
             "certificate",
             [certificate, key],

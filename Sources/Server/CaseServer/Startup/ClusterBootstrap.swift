@@ -15,6 +15,7 @@ import ShardRuntime
 struct ClusterBootstrap {
     /// The polling interval of a node that waits for the bootstrap.
     static let pauseMilliseconds: Int64 = 50
+    private static let tokenCharactersMin = 32
     /// The first admin's name in the directory.
     static let admin = UserID("admin")
 
@@ -100,7 +101,7 @@ struct ClusterBootstrap {
         switch outcome {
         case .success(.accepted):
             parts.logger.notice(
-                "created a new cluster; wrote its admin token to a file with mode 0600",
+                "created a new cluster; its admin token is in a file",
                 metadata: ["file": "\(parts.adminTokenPath)"]
             )
         case .success(.refused(.alreadyInitialized)): break
@@ -142,15 +143,29 @@ struct ClusterBootstrap {
     /// cannot lock the admin out.
     private func adminSecret() throws -> TokenSecret {
         let path = parts.adminTokenPath
+        guard parts.configuration.adminTokenPath.isEmpty else { return try givenSecret(in: path) }
         if access(path, F_OK) == 0 {
             let text = try String(contentsOfFile: path, encoding: .utf8)
             return TokenSecret(text: text.trimmingCharacters(in: .whitespacesAndNewlines))
         }
-        guard parts.configuration.adminTokenPath.isEmpty else {
-            throw ConfigurationError(option: "admin-token-file", reason: "\(path) is not there")
-        }
         let secret = TokenSecret.make()
         try DataDirectory.writeDurably(Array((secret.text + "\n").utf8), to: path, mode: 0o600)
         return secret
+    }
+
+    /// Reads the token that an operator has chosen. It has all rights, so it must be hard to guess.
+    private func givenSecret(in path: String) throws -> TokenSecret {
+        let bytes = try NodeOption.contents(ofFile: path, for: "admin-token-file")
+        let text = String(decoding: bytes, as: UTF8.self)
+            .trimmingCharacters(in: .whitespacesAndNewlines)
+        let isVisible = text.utf8.allSatisfy((UInt8(ascii: "!")...UInt8(ascii: "~")).contains)
+        guard isVisible, text.count >= Self.tokenCharactersMin else {
+            throw ConfigurationError(
+                option: "admin-token-file",
+                reason:
+                    "\(path): needs at least \(Self.tokenCharactersMin) ASCII characters without spaces: make a token with openssl rand -hex 32"
+            )
+        }
+        return TokenSecret(text: text)
     }
 }

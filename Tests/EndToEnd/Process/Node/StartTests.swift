@@ -166,6 +166,29 @@ struct StartTests {
                 )
             }
         }
+        let (readable, missing) = (options.directory.path + "/bad.pem", "missing.key")
+        options.arguments = ["--shards", "1", "--certificate", readable, "--key", missing]
+        try await options.expectRefusal(Self.configurationCode, saying: ["--key", missing])
+    }
+
+    @Test func aGivenAdminTokenMustBeLong() async throws {
+        var options = try NodeProcess.Options()
+        let folder = options.directory.path
+        options.arguments = ["--shards", "1", "--admin-token-file", folder + "/given"]
+        for weak in ["", "a\n", String(repeating: "å", count: 32)] {
+            try options.directory.write(weak, to: "given")
+            try await options.expectRefusal(
+                Self.configurationCode,
+                saying: ["--admin-token-file", "at least 32"]
+            )
+        }
+        for option in ["--admin-token-file", "--config"] {
+            options.arguments = ["--shards", "1", option, folder]
+            try await options.expectRefusal(
+                Self.configurationCode,
+                saying: [option, "\(folder): Is a directory"]
+            )
+        }
     }
 
     /// Flags override environment variables, which override the configuration file. Each source

@@ -73,10 +73,15 @@ final class RescueFileWriter: Sendable {
 extension RescueFile {
     /// Returns the authority, if the file has one. Throws if it is damaged.
     package func certificateAuthority() throws -> CertificateAuthority? {
-        try authorityKey.map {
-            try CertificateAuthority(
+        guard let authorityKey else { return nil }
+        do {
+            return try CertificateAuthority(
                 certificatePEM: Array((authority ?? "").utf8),
-                keyPEM: Array($0.utf8)
+                keyPEM: Array(authorityKey.utf8)
+            )
+        } catch {
+            throw BackupError(
+                "is damaged: authority and authority_key are not a certificate and its key"
             )
         }
     }
