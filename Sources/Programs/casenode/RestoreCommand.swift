@@ -150,7 +150,7 @@ struct RestoreCommand: AsyncParsableCommand {
             lines.append("Customers who were removed later stay removed: \(report.removedAgain).")
         }
         if report.erasedAgain > 0 {
-            lines.append("\(report.erasedAgain) of them were erased later, and stay erased.")
+            lines.append("Cases that were erased later stay erased: \(report.erasedAgain).")
         }
         if !report.removedStaff.isEmpty {
             let names = report.removedStaff.joined(separator: ", ")

@@ -15,8 +15,8 @@ package final class ObjectCheck: Sendable {
     /// The number of objects that have matched their digests.
     package var verified: UInt64 { count.load(ordering: .relaxed) }
 
-    /// `isInUse` asks the live shard, and may block. An object may have been erased since the
-    /// backup's last entry.
+    /// `isInUse` is called for each missing or damaged object, which may have been erased since the
+    /// backup's last entry. It asks the live shard, and may block.
     package init(bucket: Result<FileBucket?, any Error>, isInUse: @escaping UseCheck) {
         (self.bucket, self.isInUse) = (bucket, isInUse)
     }

@@ -7,7 +7,7 @@ import socket
 
 import pytest
 
-from cluster import CASENODE, NODES, OPERATIONS, PATIENCE_SECONDS, PEER, Cluster, contents, until
+from cluster import CASENODE, NODES, OPERATIONS, PATIENCE_SECONDS, PEER, Cluster, Refused, contents, until
 from rig import get
 
 
@@ -71,7 +71,7 @@ def test_the_rescue_file_gives_three_nodes_again(peers):
     until("the rescue file", (peers.work / "data-2/rescue.json").exists)
     shutil.copy(peers.work / "data-2/rescue.json", peers.work)
     peers.ctl("admin", "backup", "create", "backup", "--encrypt")
-    peers.refuses("lacks the present backup location, backup key", "admin", "backup", "verify", "--rescue-file", "rescue.json")
+    peers.refuses("--rescue-file: lacks the present backup location, backup key", "admin", "backup", "verify", "--rescue-file", "rescue.json")
     shutil.copy(peers.work / "data-2/rescue.json", peers.work)
     peers.ctl("admin", "backup", "verify", "--rescue-file", "rescue.json")
     (peers.work / "weak.json").write_text(json.dumps(json.loads(contents(peers.work / "rescue.json")) | {"cluster_secret": ""}))

@@ -135,6 +135,10 @@ def test_files_move_to_a_bucket_that_is_checked_and_watched(cluster, server):
     page, audit = desk("/settings/storage", **form), desk("/settings/audit")
     assert "1.1 MB are in the bucket" in page and "Stop moving files" in page and "after 2 hours" in page
     assert "changed the object storage" in audit and "sesame" not in page + audit
+    assert "after 3 hours" in desk("/settings/storage", **form | {"secret": "", "age": "3"}), "the stored secret is kept"
+    elsewhere = admin("Storage/Status")["target"] | {"region": "eu-north-1"}
+    assert admin.send("Storage/Set", {"target": elsewhere})[0] == 400, "but only for the same target"
+    audit = desk("/settings/audit")
     set_bucket("s3://backups/new")
     assert desk("/settings/audit").count("changed the object storage") > audit.count("changed the object storage"), "new credentials are audited"
     cluster.refuses("must be apart from the files", "admin", "backup", "create", "s3://backups/new/backup")
@@ -143,6 +147,11 @@ def test_files_move_to_a_bucket_that_is_checked_and_watched(cluster, server):
     until("the backup has the move", lambda: admin("Backups/Status")["restorable_until"] > after)
     cluster.refuses(f"attachment 1 in entry 1 of case {with_photo} is damaged in the object storage", "admin", "backup", "verify")
     assert admin("Backups/Status")["drill"]["objects"] == 3 and keys("new") == moved.keys()
+    until("the drill's finding is the storage's problem", lambda: largest in (admin("Storage/Status")["problem"] or ""))
+    s3("PUT", f"backups/new/{largest}", moved[largest])
+    cluster.ctl("admin", "backup", "verify")
+    until("a drill that passes ends it", lambda: not has_problem(admin))
+    assert "object storage are not in the backup" in desk("/settings/backup")
 
     server.kill()
     assert download(sara, with_scan) is None and download(sara, attach(sara, b"New")) == b"New"

@@ -6,7 +6,7 @@ import Primitives
 public struct SetStorageRequest: Hashable, Sendable, CallMessage {
     /// The bucket, as `s3://BUCKET/FOLDER`.
     public var target: StorageTarget = .init()
-    /// The secret of the S3 access key.
+    /// The secret of the S3 access key. If it is empty and `target` is unchanged, the stored one is kept.
     public var secret: String = ""
     /// The session token of temporary S3 credentials.
     public var sessionToken: String = ""

@@ -60,8 +60,9 @@ struct SettingsPage: SettingsContent {
 
     /// Shows a translated sentence, and below it a server's own words.
     static func failure(_ text: String, because reason: String = "") -> HTML {
-        let words: HTML? =
-            reason.isEmpty ? nil : #"<br><small lang="en" translate="no">\#(reason)</small>"#
+        let words = reason.split(separator: "\n").map { line -> HTML in
+            #"<br><small lang="en" translate="no">\#(String(line))</small>"#
+        }
         return
             #"<div class="outcome failed" role="alert">\#(Icon.warning.html())<p>\#(text)\#(words)</p></div>"#
     }

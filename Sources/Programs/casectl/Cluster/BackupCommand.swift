@@ -137,9 +137,14 @@ struct BackupCommand: AsyncParsableCommand {
             try await Session.run(global) { session in
                 if let rescueFile {
                     let content = try Files.read(rescueFile, bytesMax: Self.rescueBytesMax)
-                    try await session.client.backups.checkRescueFile(
-                        String(decoding: content, as: UTF8.self)
-                    )
+                    do {
+                        try await session.client.backups.checkRescueFile(
+                            String(decoding: content, as: UTF8.self)
+                        )
+                    } catch let error as CaseClientError where error.field == "content" {
+                        let reason = error.message.trimmingPrefix("content: ")
+                        throw Failure(.badInput, "--rescue-file: \(reason)")
+                    }
                     Terminal.note("The rescue file is complete and up to date.")
                 } else {
                     Terminal.note(

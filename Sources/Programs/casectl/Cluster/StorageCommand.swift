@@ -127,11 +127,18 @@ extension StorageStatus {
             lines.add("region", target.region)
             let age = TimeSpan(milliseconds: moveAfterMs)
             lines.add("moving", moving ? "files older than \(age)" : "stopped")
-            lines.add("in the bucket", "\(TopMetrics.bytes(movedBytes)) in \(objects) objects")
+            lines.add(
+                "in the bucket",
+                "\(TopMetrics.bytes(movedBytes)) in \(Self.text(objects: objects))"
+            )
         }
         lines.add("on the nodes", TopMetrics.bytes(localBytes))
-        if deletionsWaiting > 0 { lines.add("to delete", "\(deletionsWaiting) objects") }
+        if deletionsWaiting > 0 { lines.add("to delete", Self.text(objects: deletionsWaiting)) }
         if !problem.isEmpty { lines.add("PROBLEM", problem) }
         return lines.text
+    }
+
+    private static func text(objects: UInt64) -> String {
+        objects == 1 ? "1 object" : "\(objects) objects"
     }
 }

@@ -7,6 +7,7 @@ import Primitives
 import RaftCore
 import ReplicaStore
 import ReplicationLog
+import Synchronization
 
 /// Turns a stopped node into the only member of a new cluster, using data from a backup or
 /// from the node's own replicas.
@@ -160,13 +161,16 @@ package struct Restore: Sendable {
                 reason: "the backup has \(shards), which is fixed"
             )
         }
+        let done = Atomic(0)
         return try groups.map(threads: BackupLimits.fetchesMax) { group -> Damage? in
             let location = directory.location(of: group, in: storePath)
             do { try restorer.rebuild(group, at: location) } catch let damage as Damage {
                 try SnapshotInstaller(location: location, kind: StoreKind(group)).removeStore()
                 return damage
             }
-            progress("\(group) is restored")
+            progress(
+                "restored \(done.add(1, ordering: .relaxed).newValue) of \(groups.count) stores"
+            )
             return nil
         }.compactMap(\.self)
     }

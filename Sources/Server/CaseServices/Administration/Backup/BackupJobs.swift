@@ -273,6 +273,7 @@ package final class BackupJobs: Sendable {
             )
         )
         try await context.proposeSystem(.reportDrill(drill))
+        let start = ContinuousClock.now
         let run = Drill(of: shipper, objects: await accounts.objectCheck())
         var shards = onThread(of: UInt64.self) { [self] report in
             try Scratch.with(scratchPath + "/drill-\(UUID())") {
@@ -285,6 +286,7 @@ package final class BackupJobs: Sendable {
                     (drill.shards, drill.cases) = (drill.shards + 1, drill.cases + cases)
                 } else {
                     drill.finishedAt = context.clock.now()
+                    context.objects.forgetLoss(before: start)
                 }
             } catch {
                 (drill.finishedAt, drill.error) = (context.clock.now(), "\(error)")

@@ -64,11 +64,21 @@ struct StorageService: Sendable {
             )
         }
         do { try state.checkStorageChange(to: target) } catch { throw WireError(error) }
+        var (secret, sessionToken) = (request.secret, request.sessionToken)
+        // A stored secret is never used for another server.
+        if secret.isEmpty, let old, old.target == target {
+            do {
+                secret = try await accounts.open(old.secret)
+                sessionToken = try await accounts.open(old.sessionToken)
+            } catch is MailServerError {
+                throw WireError.invalid("secret", "is required: no node can read the stored one")
+            }
+        }
         do {
             let bucket = try FileBucket(
                 target,
-                secret: request.secret,
-                sessionToken: request.sessionToken,
+                secret: secret,
+                sessionToken: sessionToken,
                 of: cluster
             )
             if let backup = state.backup?.plan.target, backup.overlaps(target) {
@@ -88,8 +98,8 @@ struct StorageService: Sendable {
         }
         let record = try StorageRecord(
             target: target,
-            secret: context.secretKeys.sealUnlessEmpty(request.secret),
-            sessionToken: context.secretKeys.sealUnlessEmpty(request.sessionToken),
+            secret: context.secretKeys.sealUnlessEmpty(secret),
+            sessionToken: context.secretKeys.sealUnlessEmpty(sessionToken),
             moveAfter: moveAfter,
             isMoving: true
         )
@@ -147,12 +157,15 @@ extension MailAccounts {
     func objectCheck() async -> ObjectCheck {
         let bucket: Result<FileBucket?, any Error>
         do { bucket = .success(try await fileBucket()) } catch { bucket = .failure(error) }
+        let storage = context.system.machine.state.storage
         return ObjectCheck(bucket: bucket) { [context] object, shard in
             let answer = MultiThreadedEventLoopGroup.singleton.any().makePromise(of: Bool.self)
             context.query(UsesObject(object.name), of: context.shards[Int(shard.rawValue)]) {
                 answer.completeWith($0.mapError { $0 })
             }
-            return try answer.futureResult.wait()
+            let isInUse = try answer.futureResult.wait()
+            if isInUse { context.objects.noteLoss(of: object, in: shard, from: storage) }
+            return isInUse
         }
     }
 

@@ -68,6 +68,17 @@ final class BucketAccess: Sendable {
         health.withLock { $0.jobFailure = failure }
     }
 
+    /// Records that `storage` has lost an object which a file still uses.
+    func noteLoss(of object: StoredObject, in shard: ShardID, from storage: StorageRecord?) {
+        failures.add()
+        health.withLock { $0.loss = Loss(name: object.name, shard: shard, storage: storage) }
+    }
+
+    /// Ends the problem of a lost object, because a drill that began later has found them all.
+    func forgetLoss(before start: ContinuousClock.Instant) {
+        health.withLock { if let loss = $0.loss, loss.at < start { $0.loss = nil } }
+    }
+
     func probe() async throws {
         try await request { _ = try $0.get("probe") }
         health.withLock { $0.readFailure = nil }
@@ -127,9 +138,7 @@ extension ServiceContext {
         }
         // An erasure may have deleted the object since the query found it.
         guard try await query(UsesObject(object.name), of: shard) else { throw WireError.notFound }
-        objects.failures.add()
-        let loss = BucketAccess.Loss(name: object.name, shard: shard.shard, storage: storage)
-        objects.health.withLock { $0.loss = loss }
+        objects.noteLoss(of: object, in: shard.shard, from: storage)
         throw WireError.objectLost
     }
 

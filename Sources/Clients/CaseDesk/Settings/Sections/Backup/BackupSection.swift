@@ -97,7 +97,8 @@ struct BackupPages: SectionPages {
         let advice = t.markup(
             "Once the backup has started, copy the file \(file) from a node's data directory to a safe place. It has all that a restore needs."
         )
-        return "<p><b>\(advice)</b></p>"
+        let limit = t("Files that have moved to object storage are not in the backup.")
+        return #"<p><b>\#(advice)</b></p><p class="soft">\#(limit)</p>"#
     }
 
     private func extent(at location: String) -> HTML {
@@ -143,7 +144,7 @@ struct BackupPages: SectionPages {
             ? nil
             : SettingsPage.failure(
                 t("The last test restore failed."),
-                because: status.drill.error
+                because: status.drill.error.replacing("; ", with: "\n")
             )
         return """
             <section><h2>\(t("Test restore"))</h2><p class="soft">\(t("Once a week the backup is restored as a test, and every case in it is checked."))</p>
@@ -228,7 +229,7 @@ extension BackupPages {
         }
         page.notice = SettingsPage.failure(
             isNew ? t("The backup could not be started.") : t("The bucket can't be used."),
-            because: error.message
+            because: S3Fields.reason(error.message)
         )
         return Response(page.html, status: DeskRoutes.status(of: error))
     }

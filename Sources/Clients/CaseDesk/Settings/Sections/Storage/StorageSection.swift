@@ -41,8 +41,8 @@ struct StoragePages: SectionPages {
         let fields: HTML = """
             \(Frame.hidden("step", "set"))\
             \(form.field("location", t("Location"), hint: locationHint, isRequired: true, attributes: S3Fields.verbatim))\
-            \(S3Fields.html(form))\
-            \(Self.age.html(form.field("age", t("Move files after"))))
+            \(Self.age.html(form.field("age", t("Move files after"))))\
+            \(S3Fields.html(form, keepsSecret: status.target != nil))
             """
         let submit = status.moving ? t("Save") : t("Start moving files")
         let content: HTML = """
@@ -96,7 +96,11 @@ struct StoragePages: SectionPages {
             let hint = page.locationHint
             page.form.reject("location", hint)
         }
-        let (target, secret) = S3Fields.read(&page.form, location: location)
+        let (target, secret) = S3Fields.read(
+            &page.form,
+            location: location,
+            stored: page.status.target
+        )
         let ageMs = TimeSpan(age.stored(from: &page.form, named: "age"))?.milliseconds ?? 0
         guard page.form.isValid else { return Response(page.html, status: status) }
         let error = try await DeskRoutes.failure {
@@ -109,7 +113,7 @@ struct StoragePages: SectionPages {
         if error.limit == nil {
             page.notice = SettingsPage.failure(
                 t("The bucket can't be used."),
-                because: error.message
+                because: S3Fields.reason(error.message)
             )
             status = DeskRoutes.status(of: error)
         } else {
@@ -148,23 +152,32 @@ enum S3Fields {
         ])
     }
 
-    static func html(_ form: Form) -> HTML {
+    static func html(_ form: Form, keepsSecret: Bool = false) -> HTML {
         let t = form.t
+        let hint = keepsSecret ? t("Leave it empty to keep the stored one.") : ""
         return """
             \(form.field("access-key", t("Access key ID"), attributes: verbatim))\
-            \(form.field("secret", t("Secret access key"), .line("password"), attributes: #"autocomplete="new-password""#))\
+            \(form.field("secret", t("Secret access key"), .line("password"), hint: hint, attributes: #"autocomplete="new-password""#))\
             \(form.field("endpoint", t("Server"), .line("url"), hint: t("Leave it empty for Amazon's."), attributes: verbatim))\
             \(form.field("region", t("Region"), attributes: verbatim))
             """
     }
 
-    static func read(_ form: inout Form, location: String) -> (StorageTarget, secret: String) {
+    /// The secret may be empty if the form still has the `stored` target.
+    static func read(
+        _ form: inout Form,
+        location: String,
+        stored: StorageTarget? = nil
+    ) -> (StorageTarget, secret: String) {
         let target = StorageTarget(
             location: location,
             endpoint: form["endpoint"],
             region: form["region"],
             accessKey: form.required("access-key")
         )
-        return (target, form.required("secret"))
+        return (target, target == stored ? form["secret"] : form.required("secret"))
     }
+
+    /// The server's words without the request's field, which the form does not have.
+    static func reason(_ message: String) -> String { String(message.trimmingPrefix("target: ")) }
 }
