@@ -142,6 +142,10 @@ def test_every_metric_of_a_month_equals_a_count_from_the_export(cluster, relay, 
     print(f"{len(count.lives)} cases, {len(export) - len(count.lives)} entries, {sum(map(len, [daily, busiest, *reports]))} rows, "
           f"{len(lists)} lists, {len(wrong)} differences")
     print(total, f"events: {month.done}", f"refused: {month.refused}", sep="\n")
+    # The cluster is gone after the test, and a seed does not repeat its timing.
+    for entry in export:
+        if any(entry.get("case_id", "no case") in difference for difference in wrong[:40]):
+            print({key: value for key, value in entry.items() if value})
     assert not wrong, "\n".join(wrong[:40])
 
     assert not [event for events in (ORIGINS, *NEXT.values()) for event in events if not month.done[event]]
