@@ -186,3 +186,10 @@ enum ErrorTrailer {
         }
     }
 }
+
+extension CaseClientError {
+    /// The message for a form or a command that has its own name for the field.
+    package func message(without field: String) -> String {
+        String(message.trimmingPrefix("\(field): "))
+    }
+}

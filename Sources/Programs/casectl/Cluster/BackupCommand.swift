@@ -142,7 +142,7 @@ struct BackupCommand: AsyncParsableCommand {
                             String(decoding: content, as: UTF8.self)
                         )
                     } catch let error as CaseClientError where error.field == "content" {
-                        let reason = error.message.trimmingPrefix("content: ")
+                        let reason = error.message(without: "content")
                         throw Failure(.badInput, "--rescue-file: \(reason)")
                     }
                     Terminal.note("The rescue file is complete and up to date.")

@@ -229,7 +229,7 @@ extension BackupPages {
         }
         page.notice = SettingsPage.failure(
             isNew ? t("The backup could not be started.") : t("The bucket can't be used."),
-            because: S3Fields.reason(error.message)
+            because: error.message(without: "target")
         )
         return Response(page.html, status: DeskRoutes.status(of: error))
     }

@@ -138,7 +138,7 @@ struct MailboxForm {
     }
 
     static func failure(_ error: CaseClientError, _ t: Language) -> HTML {
-        let reason = String(error.message.trimmingPrefix("mailbox: "))
+        let reason = error.message(without: "mailbox")
         return SettingsPage.failure(t("The mailbox could not be connected."), because: reason)
     }
 

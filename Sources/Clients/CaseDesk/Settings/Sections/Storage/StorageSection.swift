@@ -113,7 +113,7 @@ struct StoragePages: SectionPages {
         if error.limit == nil {
             page.notice = SettingsPage.failure(
                 t("The bucket can't be used."),
-                because: S3Fields.reason(error.message)
+                because: error.message(without: "target")
             )
             status = DeskRoutes.status(of: error)
         } else {
@@ -177,7 +177,4 @@ enum S3Fields {
         )
         return (target, target == stored ? form["secret"] : form.required("secret"))
     }
-
-    /// The server's words without the request's field, which the form does not have.
-    static func reason(_ message: String) -> String { String(message.trimmingPrefix("target: ")) }
 }
