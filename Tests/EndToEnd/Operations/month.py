@@ -54,6 +54,8 @@ class Month:
     def __init__(self, cluster, relay, protocol):
         self.cluster, self.random, self.now = cluster, random.Random(SEED), START.timestamp()
         self.done, self.refused, self.agenda, self.recent = collections.Counter(), collections.Counter(), [], collections.deque(maxlen=8)
+        # The SLA deadlines that staff were shown, by case and version.
+        self.deadlines = {}
         (cluster.work / "jump").write_bytes(struct.pack("qq", int(self.now - time.time()), 0))
         with open(cluster.work / "jump", "r+b") as file:
             self.shift = memoryview(mmap.mmap(file.fileno(), 0)).cast("q")
@@ -165,6 +167,8 @@ class Story:
 
     def read(self):
         self.case = self.month.call("sam", "cases", "Get", case_id=self.id)
+        shown = {"answer": self.case.response_due_at, "solution": self.case.resolution_due_at}
+        self.month.deadlines[self.case.id, self.case.version] = {goal: at for goal, at in shown.items() if at}
         self.assignee = self.case.assignee if self.case.assignee != "robot" else ""
         return self.month.statuses.Name(self.case.status).removeprefix("CASE_STATUS_").lower()
 

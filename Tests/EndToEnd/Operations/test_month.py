@@ -110,6 +110,14 @@ def check_lists_of_hours(month, count):
         yield "" if len(ids) == total == created[weekday, hour] else f"day {weekday}, hour {hour}: {ids} are not {created[weekday, hour]}"
 
 
+def check_deadlines(month, count):
+    """A wrong deadline shows in the statistics only if it is missed, and in another hour. This finds each one."""
+    for (case, version), shown in month.deadlines.items():
+        by_version = count.cases[case].due_by_version
+        if shown != (counted := by_version[max(known for known in by_version if known <= version)]):
+            yield f"{case}, version {version}: due at {counted} by the export, at {shown} by the case"
+
+
 def read(month):
     """The export, the reports and the faults of their lists, or None if a timer has changed the statistics meanwhile."""
     before = month.ctl("stats", *DAILY)
@@ -134,13 +142,13 @@ def test_every_metric_of_a_month_equals_a_count_from_the_export(cluster, relay, 
     month = Month(cluster, relay, protocol)
     month.run(cases)
     count, lists, daily, export, busiest, *reports = until("the timers have caught up", lambda: read(month), 1_800)
-    wrong = [*differences_by_day(count, daily), *check_busiest_hours(count, busiest)]
+    wrong = [*check_deadlines(month, count), *differences_by_day(count, daily), *check_busiest_hours(count, busiest)]
     for report, rows in zip(REPORTS, reports, strict=True):
         wrong += check(count, *report, rows)
     wrong += filter(None, lists)
     total = count.rows(count.midnight(FIRST), count.midnight(LAST, 1))[()]
     print(f"{len(count.lives)} cases, {len(export) - len(count.lives)} entries, {sum(map(len, [daily, busiest, *reports]))} rows, "
-          f"{len(lists)} lists, {len(wrong)} differences")
+          f"{len(lists)} lists, {sum(map(len, month.deadlines.values()))} deadlines, {len(wrong)} differences")
     print(total, f"events: {month.done}", f"refused: {month.refused}", sep="\n")
     # The cluster is gone after the test, and a seed does not repeat its timing.
     for entry in export:

@@ -58,6 +58,10 @@ def deadline(targets, zone, start, ms):
         ms -= closes - opens
 
 
+def is_missed(call):
+    return call["state"] == "missed" and not call["is_outbound"]
+
+
 class Life:
     """One case, step by step."""
 
@@ -73,6 +77,7 @@ class Life:
         self.waits_since, self.worked_since, self.worked = None, None, 0
         self.last_message_at, self.ends_with_reply = self.created, False
         self.replies, self.missed, self.missed_ids, self.due = [], [], set(), {}
+        self.due_by_version = {}
 
     def fact(self, agent, **numbers):
         return Fact(self.case["id"], self.at, self.queue, self.team, agent, self.case["channel"], self.case["tags"], numbers)
@@ -114,6 +119,8 @@ class Life:
             if entry["kind"] == "sla" and entry["new_value"] == "overdue":
                 self.judge(target if entry["field"] == "response" else "solution", self.assignee, False)
         self.run_clocks(entries, author is not None)
+        self.deadlines()
+        self.due_by_version[entries[0]["version"]] = self.due if self.status in LIVE else {}
 
     def begin(self, entries):
         self.facts["creation"] = self.fact("", created=1)
@@ -147,10 +154,9 @@ class Life:
         return author
 
     def note_miss(self, call):
-        is_missed = call["state"] == "missed" and not call["is_outbound"]
-        if is_missed != (call["id"] in self.missed_ids):
+        if is_missed(call) != (call["id"] in self.missed_ids):
             self.missed_ids ^= {call["id"]}
-            self.missed = [*self.missed, self.fact("", missed_calls=1)] if is_missed else self.missed[:-1]
+            self.missed = [*self.missed, self.fact("", missed_calls=1)] if is_missed(call) else self.missed[:-1]
 
     def follow(self, fields, is_answer):
         """Notes whatever speaks against a first-contact resolution, and withdraws a resolution."""
@@ -220,6 +226,7 @@ class Life:
     def run_clocks(self, entries, is_answer):
         replies = [entry for entry in entries if entry["kind"] == "reply"]
         has_asked = (self.before is None or self.role == "customer" and (replies or self.action == "reject_solution")
+                     or any(is_missed(entry["call"]) for entry in entries if entry.get("call"))
                      or any(entry["author"]["type"] == "third_party" and (self.action or entry["is_reply"] is not False) for entry in replies))
         if is_answer or self.status in ("pending", "resolved", "closed") and not self.is_merged:
             self.waits_since = None
