@@ -172,11 +172,10 @@ public struct CaseCallOptions: Sendable, Hashable {
     /// would only repeat the work.
     var isSlow = false
 
-    /// A copy of these options for a slow call. A single attempt may use the whole deadline, which
-    /// defaults to one minute.
+    /// A copy of these options for a slow call. A single attempt may use the whole deadline.
     var slow: CaseCallOptions {
         var options = self
-        (options.isSlow, options.deadline) = (true, deadline ?? .seconds(60))
+        options.isSlow = true
         return options
     }
 

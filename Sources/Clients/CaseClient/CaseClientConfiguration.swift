@@ -12,7 +12,8 @@ public struct CaseClientConfiguration: Sendable {
     /// The secret sent as `authorization: Bearer …`; nil sends none, which every server refuses.
     public var token: String?
 
-    /// The time limit of a call, including all attempts and pauses. Default: 10 s.
+    /// The time limit of a call, including all attempts and pauses. Default: 10 s. Slow calls, such
+    /// as reports and imports, get at least a minute.
     public var deadline: Duration
 
     /// The timeout of the first attempt, after which the client tries the next node. It doubles

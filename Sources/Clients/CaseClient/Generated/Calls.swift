@@ -653,7 +653,7 @@ extension CaseClient {
         public func verifyAuditLog(
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> VerifyAuditLogResponse {
-            try await client.read(DirectoryMethods.verifyAuditLog, .init(), options)
+            try await client.read(DirectoryMethods.verifyAuditLog, .init(), options.slow)
         }
 
         /// Restores a removed queue, team, saved reply or staff member with all of its data except tokens.
@@ -1427,7 +1427,7 @@ extension CaseClient {
             _ request: ReportRequest = .init(),
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> CaseReport {
-            try await client.read(CasesMethods.report, request, options)
+            try await client.read(CasesMethods.report, request, options.slow)
         }
 
         /// Lists the cases behind one of a report's counts, with a line for each one that it counts. For
@@ -1439,7 +1439,7 @@ extension CaseClient {
             _ request: ReportCasesRequest,
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> ReportCasesResponse {
-            try await client.read(CasesMethods.reportCases, request, options)
+            try await client.read(CasesMethods.reportCases, request, options.slow)
         }
 
         /// Lists a case's entries, oldest first: its messages, notes and changes.
@@ -1847,7 +1847,7 @@ extension CaseClient {
             days: UInt32 = 0,
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> AssistantReport {
-            try await client.read(AssistantReportsMethods.report, .with { $0.days = days }, options)
+            try await client.read(AssistantReportsMethods.report, .with { $0.days = days }, options.slow)
         }
 
         /// Returns the counts of each article that was used. For all staff.

@@ -21,6 +21,9 @@ struct EncodedRequest {
 /// The retry loop of a call. Each attempt follows at most one redirect to a leader, and all
 /// attempts and pauses share one deadline.
 extension CaseClient {
+    /// The least time that a slow call gets, unless its own options have a deadline.
+    private static let slowDeadlineMin = Duration.seconds(60)
+
     /// Performs a read. Reads need no idempotency key and never report an unknown outcome.
     func read<In, Out>(
         _ method: ProtocolMethod<In, Out>,
@@ -85,9 +88,10 @@ extension CaseClient {
         // Stale reads may go to any node.
         let mayFollow = configuration.followsLeaders && staleness == nil
         let shard = mayFollow ? request.shard : nil
+        let deadline = max(configuration.deadline, options.isSlow ? Self.slowDeadlineMin : .zero)
         var state = RetryState(
             retry: configuration.retry,
-            ends: .now() + TimeAmount(options.deadline ?? configuration.deadline)
+            ends: .now() + TimeAmount(options.deadline ?? deadline)
         )
         state.givesUp = configuration.unreachableDeadline.map { .now() + TimeAmount($0) }
         (state.isSlow, state.isRead) = (options.isSlow, request.isRead)

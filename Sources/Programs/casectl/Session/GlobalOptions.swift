@@ -47,7 +47,7 @@ struct GlobalOptions: ParsableArguments {
     @Flag(help: "Disable TLS for any address. Use only on a protected network.")
     var plaintext = false
 
-    @Option(help: "How long a call may take, retries included, as 10s or 500ms.")
+    @Option(help: "How long a call may take, as 10s or 500ms. Slow calls get at least a minute.")
     var timeout: String = "10s"
 
     @Option(

@@ -150,6 +150,23 @@ import Testing
         }
     }
 
+    /// A read that is cut off starts again from nothing, so a long one would never end.
+    @Test func aReportOutlastsTheTimeoutsOfOrdinaryCalls() async throws {
+        try await ScriptedServer.with([.message([])]) { server in
+            var configuration = testConfiguration([server.endpoint], attemptsMax: 1)
+            configuration.deadline = .nanoseconds(1)
+            configuration.attemptDeadline = .nanoseconds(1)
+            try await withClient(configuration) { client in
+                let error = await failure { try await client.cases.get(Self.caseID) }
+                #expect(error?.code == .deadlineExceeded)
+                _ = try await client.cases.report()
+                _ = try await client.cases.reportCases(ReportCasesRequest())
+                _ = try await client.assistantReports.assistantReport()
+                _ = try await client.directory.verifyAuditLog()
+            }
+        }
+    }
+
     @Test func theDeadlineHoldsOverAllAttempts() async throws {
         try await ScriptedServer.with([.silence]) { server in
             var configuration = testConfiguration([server.endpoint], attemptsMax: 100)

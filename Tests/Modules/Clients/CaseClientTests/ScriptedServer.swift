@@ -79,7 +79,8 @@ final class ScriptedServer: Sendable {
         let paths = [
             "Cases/Create", "Cases/Execute", "Cases/Get", "Cases/List", "Cases/ListEntries",
             "Directory/ListTeams", "Intake/Submit", "Cluster/Status", "Directory/IssueToken",
-            "Directory/RevokeToken",
+            "Directory/RevokeToken", "Cases/Report", "Cases/ReportCases", "AssistantReports/Report",
+            "Directory/VerifyAuditLog",
         ]
         for path in paths {
             router.unary("/casecluster.v1.\(path)") { call in scripted.answer(call) }
