@@ -77,7 +77,7 @@ class Life:
         self.waits_since, self.worked_since, self.worked = None, None, 0
         self.last_message_at, self.ends_with_reply = self.created, False
         self.replies, self.missed, self.missed_ids, self.due = [], [], set(), {}
-        self.due_by_version = {}
+        self.due_by_version, self.sources = {}, set()
 
     def fact(self, agent, **numbers):
         return Fact(self.case["id"], self.at, self.queue, self.team, agent, self.case["channel"], self.case["tags"], numbers)
@@ -227,12 +227,15 @@ class Life:
         replies = [entry for entry in entries if entry["kind"] == "reply"]
         has_asked = (self.before is None or self.role == "customer" and (replies or self.action == "reject_solution")
                      or any(is_missed(entry["call"]) for entry in entries if entry.get("call"))
-                     or any(entry["author"]["type"] == "third_party" and (self.action or entry["is_reply"] is not False) for entry in replies))
+                     or any(self.action or entry["is_reply"] is not False or self.has_merged_customer(entry["author"]["email"])
+                            for entry in replies if entry["author"]["type"] == "third_party"))
         if is_answer or self.status in ("pending", "resolved", "closed") and not self.is_merged:
             self.waits_since = None
         elif has_asked:
             self.waits_since = self.waits_since or self.at
         for entry in entries:
+            if entry["field"] == "merged_from":
+                self.sources = (self.sources | {entry["new_value"]}) - {entry["old_value"], None, ""}
             source = entry["field"] == "merged_from" and entry["new_value"] and self.company.cases[entry["new_value"]]
             if source and source.waits_since and not self.has_answered(source):
                 self.waits_since = min(source.waits_since, self.waits_since or source.waits_since)
@@ -244,6 +247,10 @@ class Life:
             self.worked_since = self.worked_since or self.at
         elif self.worked_since and self.status != "deleted":
             self.worked, self.worked_since = self.worked + self.business_ms(self.worked_since), None
+
+    def has_merged_customer(self, email):
+        sources = (self.company.cases[source] for source in self.sources)
+        return any(source.case["requester"]["email"] == email or source.has_merged_customer(email) for source in sources)
 
     def has_answered(self, source):
         return (self.case["requester"]["identity"] == source.case["requester"]["identity"] and not self.waits_since and self.ends_with_reply
