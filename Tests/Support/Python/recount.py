@@ -119,7 +119,7 @@ class Life:
             if entry["kind"] == "sla" and entry["new_value"] == "overdue":
                 self.judge(target if entry["field"] == "response" else "solution", self.assignee, False)
         self.run_clocks(entries, author is not None)
-        self.deadlines()
+        self.due = self.due_times()
         self.due_by_version[entries[0]["version"]] = self.due if self.status in LIVE else {}
 
     def begin(self, entries):
@@ -218,10 +218,14 @@ class Life:
         targets = self.company.targets[self.queue]
         answer = targets.next_response if self.answers else targets.first_response
         worked = self.worked + (self.business_ms(self.worked_since) if self.worked_since else 0)
-        clocks = {"answer": (self.waits_since, answer), "solution": (self.worked_since, targets.resolution and max(0, targets.resolution - self.worked))}
-        self.due = {goal: deadline(targets, self.company.zone, since, ms) for goal, (since, ms) in clocks.items() if since and ms is not None}
         return {"answer": self.business_ms(self.waits_since) <= answer if answer and self.waits_since else None,
                 "solution": worked <= targets.resolution if targets.resolution else None}
+
+    def due_times(self):
+        targets = self.company.targets[self.queue]
+        answer = targets.next_response if self.answers else targets.first_response
+        clocks = {"answer": (self.waits_since, answer), "solution": (self.worked_since, targets.resolution and max(0, targets.resolution - self.worked))}
+        return {goal: deadline(targets, self.company.zone, since, ms) for goal, (since, ms) in clocks.items() if since and ms is not None}
 
     def run_clocks(self, entries, is_answer):
         replies = [entry for entry in entries if entry["kind"] == "reply"]
