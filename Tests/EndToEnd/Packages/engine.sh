@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2034,SC2154 # It shares variables with the script that sources it.
 # Sourced by the scripts in Tests/EndToEnd/Packages. Sets engine (podman or docker) and compose_command, and builds the image.
 
-swift_image=docker.io/library/swift:6.3-bookworm
+swift_image=${CASECLUSTER_SWIFT_IMAGE:-docker.io/library/swift:6.3-bookworm}
 runtime_image=docker.io/library/debian:bookworm-slim
 made_image=localhost/casecluster-base:bookworm
 # The tools that this test installs for itself.
@@ -62,6 +62,7 @@ find_engine() {
 }
 
 has_image() { $engine image inspect "$1" >/dev/null 2>&1; }
+pull() { timeout 10m "$engine" pull --quiet "$1" >/dev/null 2>&1; }
 
 # Uses Debian's slim image if it is present or can be pulled. Otherwise builds a base image from
 # Debian's packages.
@@ -71,7 +72,7 @@ find_runtime() {
         runtime_image=$made_image
         return
     fi
-    if timeout 120 "$engine" pull --quiet "$runtime_image" >/dev/null 2>&1; then return; fi
+    if pull "$runtime_image"; then return; fi
     if ! command -v debootstrap >/dev/null || [ "$(id -u)" != 0 ]; then
         skip "no base image: $runtime_image can't be fetched, and there is no debootstrap"
     fi
@@ -91,11 +92,11 @@ find_runtime() {
 build_image() { # image name, directory of prebuilt programs
     find_runtime
     local options=()
-    if has_image "$swift_image"; then
+    if has_image "$swift_image" || pull "$swift_image"; then
         echo "  the programs are built inside, on $swift_image: some 30 minutes"
     else
         options=(--build-context package=.build/packages)
-        echo "  skipped: building the programs inside (there is no $swift_image here); those of $2 are taken"
+        echo "  skipped: building the programs inside ($swift_image can't be fetched); those of $2 are taken"
         if [ ! -x "$2/programs" ]; then Deploy/Scripts/prepare && Deploy/Scripts/build; fi
         CASECLUSTER_BIN=$2 Deploy/Scripts/package --fast deb
     fi
