@@ -126,7 +126,7 @@ def hold_a_chat(browser, node, site):
     def widget():
         browser.show(shop)
         browser.command("frame", id=browser.wait("document.querySelector('casecluster-chat')?.shadowRoot.querySelector('iframe')"))
-        browser.wait("document.documentElement.dataset.pending === '0'")
+        browser.wait("document.documentElement?.dataset.pending === '0'")
 
     browser.show(shop)
     browser.go(site.address)
@@ -168,7 +168,7 @@ def hold_a_chat(browser, node, site):
         browser.show(shop)
         browser.run("CaseClusterChat.identify(arguments[0]), CaseClusterChat.open()", identity)
         widget()
-        browser.wait("document.body.innerText.includes('flickers') === arguments[0]", is_kept)
+        browser.wait("document.body?.innerText.includes('flickers') === arguments[0]", is_kept)
         browser.click("textarea")
         browser.type(f"Kept: {is_kept}\n")
         browser.see(f"Kept: {is_kept}", "#log")
