@@ -62,7 +62,7 @@ find_engine() {
 }
 
 has_image() { $engine image inspect "$1" >/dev/null 2>&1; }
-pull() { timeout 10m "$engine" pull --quiet "$1" >/dev/null 2>&1; }
+pull() { timeout "$2" "$engine" pull --quiet "$1" >/dev/null 2>&1; } # image, seconds
 
 # Uses Debian's slim image if it is present or can be pulled. Otherwise builds a base image from
 # Debian's packages.
@@ -72,7 +72,7 @@ find_runtime() {
         runtime_image=$made_image
         return
     fi
-    if pull "$runtime_image"; then return; fi
+    if pull "$runtime_image" 120; then return; fi
     if ! command -v debootstrap >/dev/null || [ "$(id -u)" != 0 ]; then
         skip "no base image: $runtime_image can't be fetched, and there is no debootstrap"
     fi
@@ -92,7 +92,7 @@ find_runtime() {
 build_image() { # image name, directory of prebuilt programs
     find_runtime
     local options=()
-    if has_image "$swift_image" || pull "$swift_image"; then
+    if has_image "$swift_image" || pull "$swift_image" 600; then
         echo "  the programs are built inside, on $swift_image: some 30 minutes"
     else
         options=(--build-context package=.build/packages)
