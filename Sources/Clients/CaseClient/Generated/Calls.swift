@@ -1986,7 +1986,7 @@ extension CaseClient {
             of shards: [UInt32] = [],
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> [ShardChecksum] {
-            try await client.read(ClusterMethods.checksums, .with { $0.shards = shards }, options).shards
+            try await client.read(ClusterMethods.checksums, .with { $0.shards = shards }, options.slow).shards
         }
 
         /// Repairs damaged files from other replicas, and compares the replicas of every group. Poll with

@@ -163,6 +163,7 @@ import Testing
                 _ = try await client.cases.reportCases(ReportCasesRequest())
                 _ = try await client.assistantReports.assistantReport()
                 _ = try await client.directory.verifyAuditLog()
+                _ = try await client.cluster.checksums()
             }
         }
     }

@@ -80,7 +80,7 @@ final class ScriptedServer: Sendable {
             "Cases/Create", "Cases/Execute", "Cases/Get", "Cases/List", "Cases/ListEntries",
             "Directory/ListTeams", "Intake/Submit", "Cluster/Status", "Directory/IssueToken",
             "Directory/RevokeToken", "Cases/Report", "Cases/ReportCases", "AssistantReports/Report",
-            "Directory/VerifyAuditLog",
+            "Directory/VerifyAuditLog", "Cluster/Checksums",
         ]
         for path in paths {
             router.unary("/casecluster.v1.\(path)") { call in scripted.answer(call) }
