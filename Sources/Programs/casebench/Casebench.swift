@@ -14,8 +14,8 @@ struct Casebench: AsyncParsableCommand {
         discussion: """
             Callers run in a closed loop: each waits for a response before its next call. Latency \
             is measured at the caller for successful calls, including retries, in buckets 0.8 % \
-            wide. Afterwards everything is read back. Each acknowledged comment must exist exactly \
-            once, unaltered, at the version in its receipt and in its caller's order. A comment \
+            wide. Afterwards everything is read back. Each acknowledged reply must exist exactly \
+            once, unaltered, at the version in its receipt and in its caller's order. A reply \
             with an unknown outcome may exist at most once. On a mismatch, or if no call \
             succeeds, the exit status is 1.
 
@@ -23,7 +23,7 @@ struct Casebench: AsyncParsableCommand {
             and requester-rate. It never removes cases: use a dedicated cluster.
 
             EXAMPLES
-              casebench comment --in-flight 256 --duration 30s --rounds 3 --json comment.json
+              casebench reply --in-flight 256 --duration 30s --rounds 3 --json reply.json
               casebench lifecycle --in-flight 64
               casebench desk --cases 300000 --in-flight 4
               casebench browsers --browsers 2000 --in-flight 20 --duration 30s

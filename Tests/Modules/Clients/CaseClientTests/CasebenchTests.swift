@@ -179,6 +179,17 @@ import Testing
         #expect(try await inParallel(0, inFlight: 3) { $0 } == [])
     }
 
+    @Test func examplesOfTheHelpAreAccepted() throws {
+        let examples = Casebench.configuration.discussion.split(separator: "\n")
+            .filter { $0.hasPrefix("  casebench ") }
+        #expect(!examples.isEmpty)
+        for example in examples {
+            _ = try Casebench.parseAsRoot(
+                example.split(separator: " ").dropFirst().map(String.init)
+            )
+        }
+    }
+
     @Test func optionsAreChecked() {
         for arguments in [
             ["reply", "--in-flight", "0"], ["reply", "--payload", "10"],
