@@ -77,9 +77,15 @@ def test_the_rescue_file_gives_three_nodes_again(peers):
     (peers.work / "weak.json").write_text(json.dumps(json.loads(contents(peers.work / "rescue.json")) | {"cluster_secret": ""}))
     peers.launch(4, "--cluster-secret-file", "weak.json")
     peers.says(4, "needs 32 random bytes")
-    for part, value in ("secret_keys", ["AA=="]), ("authority", "sun"):
-        (peers.work / "damaged.json").write_text(json.dumps(json.loads(contents(peers.work / "rescue.json")) | {part: value}))
-        with pytest.raises(Refused, match=f"--rescue-file: damaged.json: is damaged: {part}"):
+    rescue = json.loads(contents(peers.work / "rescue.json"))
+
+    def mistyped(part, line):  # The first letter of a line of PEM, which still parses.
+        lines = rescue[part].splitlines(keepends=True)
+        lines[line] = ("B" if lines[line][0] == "A" else "A") + lines[line][1:]
+        return part, "".join(lines)
+    for part, value in ("secret_keys", ["AA=="]), ("authority", "sun"), mistyped("authority_key", 2), mistyped("authority", -3):
+        (peers.work / "damaged.json").write_text(json.dumps(rescue | {part: value}))
+        with pytest.raises(Refused, match=f"--rescue-file: damaged.json: is damaged: .*{part}"):
             peers.offline(5, "restore", "--rescue-file", "damaged.json")
     authority = contents(peers.work / "data-1/tls/ca.pem")
     for node in NODES:

@@ -86,6 +86,27 @@ package struct CertificateAuthority: Sendable {
         }
     }
 
+    /// Checks a copy for damage that still parses. Loading compares only the public keys, because
+    /// a node does that each time it looks for renewals.
+    ///
+    /// - Throws: `.badCertificate` if the private key or a self-signed certificate was altered.
+    package func verify() throws(TransportError) {
+        try withParsed { certificate, key throws(TransportError) in
+            defer { OpenSSLErrors.clear() }
+            guard let context = EVP_PKEY_CTX_new(key, nil) else {
+                throw .openSSL(OpenSSLErrors.take())
+            }
+            defer { EVP_PKEY_CTX_free(context) }
+            guard EVP_PKEY_pairwise_check(context) == 1 else {
+                throw .badCertificate("the private key does not belong to its public key")
+            }
+            // An operator's own authority may be signed by another, which is not at hand.
+            guard X509_self_signed(certificate, 0) != 1 || X509_verify(certificate, key) == 1 else {
+                throw .badCertificate("the certificate's signature is wrong")
+            }
+        }
+    }
+
     /// Creates a self-signed authority.
     ///
     /// - Throws: `.badRequest` with the name of the invalid field.

@@ -75,10 +75,12 @@ extension RescueFile {
     package func certificateAuthority() throws -> CertificateAuthority? {
         guard let authorityKey else { return nil }
         do {
-            return try CertificateAuthority(
+            let found = try CertificateAuthority(
                 certificatePEM: Array((authority ?? "").utf8),
                 keyPEM: Array(authorityKey.utf8)
             )
+            try found.verify()
+            return found
         } catch {
             throw BackupError(
                 "is damaged: authority and authority_key are not a certificate and its key"
