@@ -43,6 +43,15 @@ import WebPages
         HoursPages(request: request, settings: settings, queues: [support])
     }
 
+    @Test(arguments: ["eu-north-1", "eu-west-1"])
+    func aChangedBucketSaysWhyItNeedsTheSecretAgain(region: String) {
+        let stored = StorageTarget(location: "s3://a/b", region: "eu-north-1", accessKey: "id")
+        var form = Form(.english, FormValues(["region": region, "access-key": "id"]))
+        _ = S3Fields.read(&form, location: stored.location, stored: stored)
+        #expect(form.isValid == (region == stored.region))
+        #expect((form.errors["secret"]?.hasPrefix("Enter it again") == true) == !form.isValid)
+    }
+
     private var slas: SLAPages {
         SLAPages(request: request, settings: settings, queues: [support], staff: [me])
     }

@@ -175,6 +175,12 @@ enum S3Fields {
             region: form["region"],
             accessKey: form.required("access-key")
         )
+        if stored != nil, target != stored, form["secret"].isEmpty {
+            let reason = form.t(
+                "Enter it again: you changed the location, server, region or key ID."
+            )
+            form.reject("secret", reason)
+        }
         return (target, target == stored ? form["secret"] : form.required("secret"))
     }
 }
