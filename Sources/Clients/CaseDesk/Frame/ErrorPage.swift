@@ -24,6 +24,8 @@ enum ErrorPage {
         var title = error.code == .notFound ? t("There is no such case.") : t("That did not work")
         var reason = error.code == .notFound ? "" : t.refusal(error)
         var next = (path: "/", label: t("Go back"))
+        // A link's cookie is not sent to `/`, which would ask its holder to sign in as staff.
+        if let reader, reader.role == .requester { next.path = DeskRoutes.home(of: reader) }
         // The holder of a link knows that the case existed.
         if error.code == .notFound, reader?.onlyCase.isEmpty == false {
             title = t("This link no longer opens the case")

@@ -14,9 +14,15 @@ enum ProblemBanner {
         let problems = all.filter { $0.kind != .suspendedCases || mayReview }
         guard !problems.isEmpty else { return #"<aside id="problems" hidden></aside>"# }
         let t = session.t
-        let rows = problems.enumerated().map { index, problem -> HTML in
+        // Problems with the same headline share a row, such as a late backup and its failed drill.
+        let alike = Dictionary(grouping: problems) { $0.headline(t) }
+        var shown = Set<String>()
+        let distinct = problems.filter { shown.insert($0.headline(t)).inserted }
+        let rows = distinct.enumerated().map { index, problem -> HTML in
             let link = Self.link(for: problem, session)
-            let details = Frame.technicalDetails(problem.reason, t, id: "problem-\(index)")
+            let reasons = alike[problem.headline(t), default: []].map(\.reason)
+            let reason = reasons.filter { !$0.isEmpty }.joined(separator: "; ")
+            let details = Frame.technicalDetails(reason, t, id: "problem-\(index)")
             return """
                 <li>\(Icon.warning.html())<div><p><b>\(problem.headline(t)).</b> \(consequence(of: problem, t))\(link)</p>\(details)</div></li>
                 """
