@@ -85,7 +85,7 @@ def test_the_rescue_file_gives_three_nodes_again(peers):
         return part, "".join(lines)
     for part, value in ("secret_keys", ["AA=="]), ("authority", "sun"), mistyped("authority_key", 2), mistyped("authority", -3):
         (peers.work / "damaged.json").write_text(json.dumps(rescue | {part: value}))
-        with pytest.raises(Refused, match=f"--rescue-file: damaged.json: is damaged: .*{part}"):
+        with pytest.raises(Refused, match=f"--rescue-file: damaged.json: is damaged: (authority and )?{part}"):
             peers.offline(5, "restore", "--rescue-file", "damaged.json")
     authority = contents(peers.work / "data-1/tls/ca.pem")
     for node in NODES:
