@@ -57,4 +57,8 @@ package struct BackupError: Error, CustomStringConvertible {
     package let description: String
 
     package init(_ description: String) { self.description = description }
+
+    static func noBackup(in location: String) -> Self {
+        Self("\(location) holds no backup, or is not mounted on this machine")
+    }
 }

@@ -14,7 +14,8 @@ protocol ObjectStore: Sendable {
     func remove(_ name: String) throws
 }
 
-/// A local or mounted directory. Only the node's user can read its files.
+/// A local or mounted directory. Only the node's user can read its files. Its first object must lie
+/// in the root, as the manifest does.
 struct DirectoryStore: ObjectStore {
     let root: String
     private let files = SystemFiles()
@@ -22,7 +23,11 @@ struct DirectoryStore: ObjectStore {
     func put(_ bytes: [UInt8], as name: String) throws {
         let path = "\(root)/\(name)"
         let folder = (path as NSString).deletingLastPathComponent
-        try make(folder)
+        if name.contains("/") {
+            try makeInside((name as NSString).deletingLastPathComponent)
+        } else {
+            try make(root)
+        }
         let temporary = "\(folder)/.\(UUID())"
         let descriptor = open(temporary, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
         guard descriptor >= 0, let stream = fdopen(descriptor, "w") else { throw failure(folder) }
@@ -64,12 +69,27 @@ struct DirectoryStore: ObjectStore {
         rmdir((path as NSString).deletingLastPathComponent)
     }
 
-    private func make(_ folder: String) throws {
-        guard try !isThere(folder) else { return }
-        let parent = (folder as NSString).deletingLastPathComponent
-        try make(parent)
-        guard mkdir(folder, 0o700) == 0 || errno == EEXIST else { throw failure(folder) }
-        try files.syncDirectory(parent)
+    /// Makes a folder of the backup. A volume that is unmounted during a round leaves no root, or an
+    /// empty one. Objects that were written there would count as stored, and be missing later.
+    private func makeInside(_ folder: String) throws {
+        guard try !isThere("\(root)/\(folder)") else { return }
+        if folder.contains("/") {
+            try makeInside((folder as NSString).deletingLastPathComponent)
+        } else if try list("").isEmpty {
+            throw BackupError.noBackup(in: root)
+        }
+        try makeOne("\(root)/\(folder)")
+    }
+
+    private func make(_ path: String) throws {
+        guard try !isThere(path) else { return }
+        try make((path as NSString).deletingLastPathComponent)
+        try makeOne(path)
+    }
+
+    private func makeOne(_ path: String) throws {
+        guard mkdir(path, 0o700) == 0 || errno == EEXIST else { throw failure(path) }
+        try files.syncDirectory((path as NSString).deletingLastPathComponent)
     }
 
     private func isThere(_ path: String) throws -> Bool {

@@ -162,12 +162,13 @@ package struct Repository: Sendable {
 
     // MARK: Manifest and heads
 
-    /// Reads the manifest. If it is lost with its spare, a head stands in for it, which names no
-    /// cluster. The key is blamed only if it opens no head and no copy either.
+    /// Reads the manifest. If it is lost with its spare, but the system group has a copy, a head stands
+    /// in for it, which names no cluster. The key is blamed only if it opens no head and no copy either.
     package func manifest() throws -> BackupManifest {
         let damage: Damage
         do { return try get("manifest") } catch let found as Damage { damage = found }
         let heads = try headNames()
+        let copies = try copies(of: .system).suffix(2).map(\.path)
         for name in heads {
             guard case .success(let head) = try attempt(name) as Result<BackupHead, _>,
                 (2...ShardID.countMax + 1).contains(head.groups.count)
@@ -176,6 +177,12 @@ package struct Repository: Sendable {
             if case .success(let found) = try attempt("manifest") as Result<BackupManifest, _> {
                 return found
             }
+            // A round that is under way while the target is emptied leaves a head behind.
+            guard !copies.isEmpty else {
+                throw BackupError(
+                    "\(location) has lost its backup: start a new one in an empty folder"
+                )
+            }
             findings.add(damage, of: "manifest")
             return BackupManifest(
                 begunAt: head.begunAt,
@@ -183,15 +190,12 @@ package struct Repository: Sendable {
                 shardCount: UInt32(head.groups.count - 1)
             )
         }
-        let copies = try copies(of: .system).suffix(2).map(\.path)
         for name in copies {
             guard case .success = try attempt(name) as Result<BackupCopy, _> else { continue }
             throw Damage("\(damage), and so are its spare and all heads")
         }
         let stored = try (copies + heads + places(of: "manifest")).compactMap(objects.get)
-        guard !stored.isEmpty else {
-            throw BackupError("\(location) holds no backup, or is not mounted on this machine")
-        }
+        guard !stored.isEmpty else { throw BackupError.noBackup(in: location) }
         if stored.allSatisfy({ (1..<Envelope.plain.rawValue).contains($0.first ?? 0) }) {
             throw BackupError(
                 "\(location) holds a backup of an older format, which only the casenode that made it can read"
