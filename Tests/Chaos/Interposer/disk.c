@@ -1,13 +1,14 @@
 // disk: simulates a disk that is full, slow, or fails to sync. A control file switches the faults at run time.
 //
-// The faults apply to files under the directory DISK_ROOT. DISK_FAULTS names the 8-byte control file, which is mapped
-// at startup and read on each call:
+// The faults apply to files under the directory DISK_ROOT. DISK_FAULTS names the 128-byte control file, which is
+// mapped at startup and read on each call:
 //
 //     byte 0      'f': calls that would extend a file or reserve space fail with ENOSPC
 //                 'e': fsync and fdatasync fail with EIO, after which the program should stop
 //                 any other value: no failures
 //     byte 1      set to 1 when a sync has failed, unless it was a search index's, whose loss stops no node
 //     bytes 4-7   extra delay of each sync, in milliseconds (little-endian)
+//     bytes 8-    the first file whose sync set byte 1, relative to the root, and a zero
 //
 // Reads, directory operations and removals always succeed. Preload this library before `unsynced`, to which it forwards
 // all calls.
@@ -31,6 +32,8 @@
 #include <time.h>
 #include <unistd.h>
 
+enum { control_bytes = 128, name_offset = 8 };
+
 static volatile unsigned char *faults;
 static char root[PATH_MAX];
 static size_t root_length;
@@ -41,22 +44,20 @@ __attribute__((constructor)) static void start(void) {
     root_length = strlen(root);
     int descriptor = open(path, O_RDWR | O_CLOEXEC);
     if (descriptor < 0) return;
-    void *mapped = mmap(NULL, 8, PROT_READ | PROT_WRITE, MAP_SHARED, descriptor, 0);
+    void *mapped = mmap(NULL, control_bytes, PROT_READ | PROT_WRITE, MAP_SHARED, descriptor, 0);
     close(descriptor);
     if (mapped != MAP_FAILED) faults = mapped;
 }
 
-/// Returns whether the descriptor's file is below the root, and has `part` in the rest of its path.
-static int is_named(int descriptor, const char *part) {
-    char link[64], path[PATH_MAX];
+/// Puts the descriptor's path into `path`. Returns its part after the root, or NULL if the file is elsewhere.
+static const char *name_below_root(int descriptor, char path[PATH_MAX]) {
+    char link[64];
     snprintf(link, sizeof link, "/proc/self/fd/%d", descriptor);
-    ssize_t length = readlink(link, path, sizeof path - 1);
-    if (length < (ssize_t)root_length) return 0;
+    ssize_t length = readlink(link, path, PATH_MAX - 1);
+    if (length < (ssize_t)root_length) return NULL;
     path[length] = 0;
-    return memcmp(path, root, root_length) == 0 && strstr(path + root_length, part);
+    return memcmp(path, root, root_length) == 0 ? path + root_length : NULL;
 }
-
-static int is_below_root(int descriptor) { return is_named(descriptor, ""); }
 
 static int refuse(int number) {
     errno = number;
@@ -67,7 +68,10 @@ static int refuse(int number) {
     static type (*next)(__VA_ARGS__); \
     if (!next) next = (type (*)(__VA_ARGS__))dlsym(RTLD_NEXT, name)
 
-static int is_full(int fd) { return faults && faults[0] == 'f' && is_below_root(fd); }
+static int is_full(int fd) {
+    char path[PATH_MAX];
+    return faults && faults[0] == 'f' && name_below_root(fd, path);
+}
 
 /// Returns whether the disk is full and writing up to `end` would extend the file.
 static int has_no_room(int fd, off_t end) {
@@ -143,14 +147,17 @@ int posix_fallocate64(int fd, off64_t offset, off64_t length) {
 
 /// Sleeps for the configured sync delay, then returns true if the sync must fail.
 static int sync_fails(int fd) {
-    if (!faults || !is_below_root(fd)) return 0;
+    char path[PATH_MAX];
+    const char *name = faults ? name_below_root(fd, path) : NULL;
+    if (!name) return 0;
     uint32_t late = (uint32_t)faults[4] | (uint32_t)faults[5] << 8 | (uint32_t)faults[6] << 16;
     if (late) {
         struct timespec time = {late / 1000, (long)(late % 1000) * 1000000};
         nanosleep(&time, NULL);
     }
     if (faults[0] != 'e') return 0;
-    if (!is_named(fd, ".search-index")) faults[1] = 1;
+    if (!strstr(name, ".search-index") && !__atomic_exchange_n(&faults[1], 1, __ATOMIC_SEQ_CST))
+        snprintf((char *)faults + name_offset, control_bytes - name_offset, ".%s", name);
     return 1;
 }
 

@@ -100,10 +100,10 @@ extension ChaosCluster {
 
     /// Checks that a node exits with `diskFailedExit` after a failed sync. If it kept running, it
     /// could lose acknowledged writes.
-    func judgeFailedSync(_ slot: Slot, _ process: NodeProcess) async {
+    func judgeFailedSync(of file: String, _ slot: Slot, _ process: NodeProcess) async {
         let watch = Task {
             do { try await Task.sleep(for: Self.failedSyncLimit) } catch { return }
-            blame(slot, "goes on after a sync that failed")
+            blame(slot, "goes on after a failed sync of \(file)")
             process.signal(SIGKILL)
         }
         let status = await process.exit()

@@ -12,22 +12,28 @@ final class NodeDisk: Sendable {
         var bytes: [UInt8] {
             let mode = isFull ? UInt8(ascii: "f") : failsSyncs ? UInt8(ascii: "e") : 0
             let late = UInt32(clamping: syncDelayMilliseconds)
-            return [mode, 0, 0, 0] + (0..<4).map { UInt8(truncatingIfNeeded: late >> ($0 * 8)) }
+            let delay = (0..<4).map { UInt8(truncatingIfNeeded: late >> ($0 * 8)) }
+            return [mode, 0, 0, 0] + delay + [UInt8](repeating: 0, count: 120)
         }
     }
 
     let path: String
+    /// Held for the length of a fault. Otherwise one that ends late would switch off the next, and
+    /// take that one's failed sync for its own.
+    let turn = Turn()
 
     init(path: String) throws {
         self.path = path
         try Data(Condition().bytes).write(to: URL(filePath: path))
     }
 
-    /// Whether a disk sync has failed since the fault settings were last changed.
-    var hasFailedSync: Bool {
+    /// The file of the first sync that has failed since the fault settings were last changed, as a
+    /// path within the data directory.
+    var fileOfFailedSync: String? {
         get throws {
             let bytes = try Data(contentsOf: URL(filePath: path))
-            return bytes.count > 1 && bytes[1] != 0
+            guard bytes[1] != 0 else { return nil }
+            return String(decoding: bytes.dropFirst(8).prefix { $0 != 0 }, as: UTF8.self)
         }
     }
 

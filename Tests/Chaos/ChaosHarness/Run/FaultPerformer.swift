@@ -269,12 +269,16 @@ struct FaultPerformer: Sendable {
         default: condition.syncDelayMilliseconds = fault.strength
         }
         try await noting(fault) {
-            let process = slot.process
-            try cluster.setDisk(slot.index, condition)
-            await last(fault)
-            let hasFailedSync = try cluster.disks[slot.index].hasFailedSync
-            try cluster.setDisk(slot.index, NodeDisk.Condition())
-            if hasFailedSync, let process { await cluster.judgeFailedSync(slot, process) }
+            let disk = cluster.disks[slot.index]
+            let (process, file) = try await disk.turn.alone { [condition] in
+                let process = slot.process
+                try cluster.setDisk(slot.index, condition)
+                await last(fault)
+                let file = try disk.fileOfFailedSync
+                try cluster.setDisk(slot.index, NodeDisk.Condition())
+                return (process, file)
+            }
+            if let file, let process { await cluster.judgeFailedSync(of: file, slot, process) }
             // Restart the node if the disk fault stopped it, as a container runtime would.
             await slot.turn.alone { if slot.process == nil { await cluster.bringUp(slot) } }
         }
