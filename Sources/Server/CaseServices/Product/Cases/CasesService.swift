@@ -79,10 +79,15 @@ struct CasesService: Sendable {
         _ reply: MessageReply<Receipt>
     ) {
         Task {
-            let received = await context.receive(new, keeping: chosen, scope)
-            var command = context.command(actor, target: nil, action: .create(received))
-            command.attachments = files
-            create(command, for: new.requester, scope, context.shard(of: scope), reply)
+            do {
+                let received = try await context.receive(new, keeping: chosen, scope)
+                var command = context.command(actor, target: nil, action: .create(received))
+                command.attachments = files
+                create(command, for: new.requester, scope, context.shard(of: scope), reply)
+            } catch {
+                let error = error as? WireError ?? WireError(ReplicaFailure.outcomeUnknown)
+                reply.fail(RPCStatus(error))
+            }
         }
     }
 

@@ -26,7 +26,7 @@ extension ServiceContext {
         _ given: NewCase,
         keeping chosen: ExplicitValues,
         _ scope: IdempotencyScope
-    ) async -> NewCase {
+    ) async throws -> NewCase {
         var new = given
         let customer = new.requester.identity
         let known = directory.details(of: customer)
@@ -57,7 +57,7 @@ extension ServiceContext {
         // The system's own form may pass on any name, so the greeting takes only one word of it.
         var greeting = Greeting(new.requester.name)
         greeting.name = ""
-        new.acknowledgement = await acknowledgement(
+        new.acknowledgement = try await acknowledgement(
             of: new,
             outcome.acknowledgement,
             to: uri,

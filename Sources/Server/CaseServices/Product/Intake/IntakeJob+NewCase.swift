@@ -12,7 +12,7 @@ extension IntakeJob {
     func creation(
         after ended: CaseRecord? = nil,
         by senderRole: SenderRole = .stranger
-    ) async -> CaseCommand {
+    ) async throws -> CaseCommand {
         let old = ended.flatMap { Self.link(to: $0, by: senderRole) }
         let address = contact.sender.address
         let isFollowUp = old?.kind == .followUpOf
@@ -83,7 +83,7 @@ extension IntakeJob {
                         keeping: chosen
                     ) ?? outcome
             }
-            new.acknowledgement = await acknowledgement(of: new, outcome.acknowledgement)
+            new.acknowledgement = try await acknowledgement(of: new, outcome.acknowledgement)
         }
         return context.command(intakeActor, target: nil, action: .create(new))
     }
@@ -93,7 +93,7 @@ extension IntakeJob {
         by senderRole: SenderRole = .stranger
     ) async throws -> SubmitResponse {
         let old = ended.flatMap { Self.link(to: $0, by: senderRole) }
-        let command = await creation(after: ended, by: senderRole)
+        let command = try await creation(after: ended, by: senderRole)
         let receipt = try await propose(command, as: { .onCase($0, scope(key)) }, to: home)
             .refusalAsError.get()
         let verifies = ended?.isUnverified == true && senderRole == .customer && begun == nil
@@ -175,13 +175,13 @@ extension IntakeJob {
     private func acknowledgement(
         of new: NewCase,
         _ choice: TriggerOutcome.Acknowledgement?
-    ) async -> String {
+    ) async throws -> String {
         guard let uri = acknowledgedAddress else { return "" }
         // Anybody can write a stranger's address beside a name that is an advertisement. One word
         // of letters is too little for that.
         var greeting = Greeting(new.requester.name)
         if contact.origin?.proof != .proved || !contact.isOwnWord { greeting.name = "" }
-        return await context.acknowledgement(
+        return try await context.acknowledgement(
             of: new,
             choice,
             to: uri,

@@ -136,7 +136,7 @@ struct IntakeJob: Sendable {
         {
             return nil
         }
-        var command = await creation()
+        var command = try await creation()
         command.claim = ContactClaim(
             key: ShardCommand.digest(ofName: key),
             contentHash: contact.contentHash

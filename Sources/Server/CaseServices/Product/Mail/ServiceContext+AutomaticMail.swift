@@ -11,6 +11,7 @@ extension ServiceContext {
 
     /// Returns the text of a new case's acknowledgement to the `mailto:` address `uri`, or an empty
     /// string if none should be sent. `choice` is the triggers'. Counts it against the hourly limits.
+    /// - Throws: if a shard that counts is unavailable. The sender's retry then creates the case.
     func acknowledgement(
         of new: NewCase,
         _ choice: TriggerOutcome.Acknowledgement?,
@@ -18,7 +19,7 @@ extension ServiceContext {
         key: String,
         greeting: Greeting,
         language: String?
-    ) async -> String {
+    ) async throws -> String {
         var template: String?
         switch choice {
         case .withheld: return ""
@@ -27,8 +28,7 @@ extension ServiceContext {
             let rules = system.machine.state.rules(of: new.queue.id)
             guard rules.acknowledges || new.offersArticles else { return "" }
         }
-        // If the limits can't be checked, skip the acknowledgement instead of delaying the case.
-        guard (try? await allowsAcknowledgement(to: uri, key: key)) == true else { return "" }
+        guard try await allowsAcknowledgement(to: uri, key: key) else { return "" }
         return await acknowledgementText(template, for: new, greeting: greeting, language: language)
     }
 
