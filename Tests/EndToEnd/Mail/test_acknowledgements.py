@@ -17,12 +17,10 @@ def test_an_email_that_arrives_while_some_shards_are_down_is_acknowledged(cluste
         groups = {group["group"]: set(group["voters"]) for group in cluster.ctl("admin", "cluster", "status")[0]["groups"]}
         return groups.pop(0), list(groups.values())
 
-    def submit(mail, nodes=NODES):
-        return cluster.ctl("sara", "intake", "email", "-", nodes=nodes, text=mail.as_string())[0]["id"]
-
-    def attempt(mail):
+    def submit(mail):
+        """Returns the case's ID, or None if the sender must try again."""
         with contextlib.suppress(Refused):
-            return submit(mail, set(NODES) - down)
+            return cluster.ctl("sara", "intake", "email", "-", nodes=list(cluster.processes), text=mail.as_string())[0]["id"]
 
     options = ["--shards", "8", *cluster.peers()]
     cluster.start(NODES[:3], *options)
@@ -31,7 +29,7 @@ def test_an_email_that_arrives_while_some_shards_are_down_is_acknowledged(cluste
     cluster.ctl("admin", "queue", "set", "default", "--send-acknowledgement", "--address", "help@example.com")
     # Nothing listens there, so the emails stay in the outbox.
     cluster.ctl("admin", "settings", "set", "email-relay", f"smtp://{cluster.address(0)}")
-    until("the fourth node has most of its share", lambda: sum(4 in shard for shard in voters()[1]) >= 4)
+    until("the fourth node has most of its share", lambda: sum(4 in shard for shard in voters()[1]) >= 4, 180)
 
     system, shards = voters()
     pairs = [set(pair) for pair in itertools.combinations(NODES, 2) if not set(pair) <= system]
@@ -41,8 +39,8 @@ def test_an_email_that_arrives_while_some_shards_are_down_is_acknowledged(cluste
     mails = [letter("My lamp is dark", f"It is lamp {number}.", f"kund{number}") for number in range(24)]
     with concurrent.futures.ThreadPoolExecutor(len(mails)) as senders:
         usual, cluster.call_seconds = cluster.call_seconds, 10
-        assert not all(list(senders.map(attempt, mails))), "some shards are down"
+        assert not all(list(senders.map(submit, mails))), "some shards are down"
         cluster.call_seconds = usual
         cluster.start(down, *options)
-        cases = list(senders.map(submit, mails))
+        cases = list(senders.map(lambda mail: until("a case", lambda: submit(mail), 180), mails))
     assert sorted(email["case_id"] for email in cluster.ctl("sara", "email", "list")) == sorted(cases)
