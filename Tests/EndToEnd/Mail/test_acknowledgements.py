@@ -5,13 +5,16 @@ import contextlib
 import itertools
 import signal
 
+import pytest
+
 from cluster import Refused, until
 from mailsystem import letter
 
 NODES = (1, 2, 3, 4)
 
 
-def test_an_email_that_arrives_while_some_shards_are_down_is_acknowledged(cluster):
+@pytest.mark.parametrize("role", ["intake", "integration"])
+def test_a_case_that_arrives_while_some_shards_are_down_is_acknowledged(cluster, role):
     def voters():
         """Those of the system group, and those of each shard."""
         groups = {group["group"]: set(group["voters"]) for group in cluster.ctl("admin", "cluster", "status")[0]["groups"]}
@@ -19,13 +22,16 @@ def test_an_email_that_arrives_while_some_shards_are_down_is_acknowledged(cluste
 
     def submit(mail):
         """Returns the case's ID, or None if the sender must try again."""
+        words = ["intake", "email", "-"] if role == "intake" else [
+            "case", "create", "-", "--requester-email", mail["From"], "--idempotency-key", mail["From"]]
         with contextlib.suppress(Refused):
-            return cluster.ctl("sara", "intake", "email", "-", nodes=list(cluster.processes), text=mail.as_string())[0]["id"]
+            return cluster.ctl("sender", *words, nodes=list(cluster.processes), text=mail.as_string())[0]["id"]
 
     options = ["--shards", "8", *cluster.peers()]
     cluster.start(NODES[:3], *options)
     cluster.start(NODES[3:], *options)
     cluster.add("sara", "--role", "supervisor")
+    cluster.add("sender", "--role", role, *["--team", "default"] * (role == "integration"))
     cluster.ctl("admin", "queue", "set", "default", "--send-acknowledgement", "--address", "help@example.com")
     # Nothing listens there, so the emails stay in the outbox.
     cluster.ctl("admin", "settings", "set", "email-relay", f"smtp://{cluster.address(0)}")
