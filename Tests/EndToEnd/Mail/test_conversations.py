@@ -100,16 +100,13 @@ def converse(number, cluster, mailroom, desk):
 
 def echo(mailroom, most):
     """A machine that answers each mail with a new one, and doesn't say that it is a machine. Returns how many it got."""
-    got, misses = 0, 0
+    got = 0
     for count in range(3 * most):
         Customer(mailroom, "eko").send(f"Re: your message {count}", f"Thank you! We have got it. {count}")
         try:
-            until("an acknowledgement", lambda got=got: len(mailroom.files("eko")) > got, 10 if got >= most else 60)
+            until("an acknowledgement", lambda got=got: len(mailroom.files("eko")) > got, 10 if got >= most else PATIENCE)
         except AssertionError:
-            # An email that meets a killed node goes without an acknowledgement, and the next may get one again.
-            misses += 1
-            if got >= most or misses > 1:
-                break
+            break
         got = len(mailroom.files("eko"))
     return got
 
@@ -177,6 +174,6 @@ def test_no_email_is_lost_or_on_two_cases(cluster, mailroom, conversations, kill
             cases = list(people.map(lambda number: converse(number, cluster, mailroom, desk), range(conversations)))
         finally:
             done.set()
-    # The hour may have ended meanwhile, and a killed node may have kept an acknowledgement from being counted.
-    assert 4 - killing.result() <= machine.result() <= 8, "a machine that answers everything gets 4 acknowledgements"
+    # The hour may have ended meanwhile, and a kill may have sent an acknowledgement twice.
+    assert 4 <= machine.result() <= 8, "a machine that answers everything gets 4 acknowledgements"
     account(cluster, mailroom, cases, killing.result())
