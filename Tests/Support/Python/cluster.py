@@ -1,5 +1,6 @@
 """Starts nodes on loopback and runs casectl, for all Python tests. CASECLUSTER_BIN names the programs."""
 import contextlib
+import fcntl
 import json
 import os
 import pathlib
@@ -81,7 +82,9 @@ def reserve_ports():
     # The Swift tests draw their ports from 12,000 up, and the kernel from 32,768 up.
     for first in range(10_000, 12_000, 100):
         with contextlib.suppress(OSError):
-            reservation = socket.create_server(("127.0.0.1", first + 99))
+            # A lock in /tmp holds across network namespaces. So do SeaweedFS's sockets there, which it names after its ports.
+            reservation = open(f"/tmp/casecluster-ports-{first}", "a")
+            fcntl.flock(reservation, fcntl.LOCK_EX | fcntl.LOCK_NB)
             if are_free(range(first, first + 99)):
                 reservations[first] = reservation
                 return first
