@@ -13,7 +13,8 @@ extension UserRecord {
             entry.linkedAccount = Self.unlinking
         }
         entry.contacts = contacts.filter { later.contacts.contains($0) }
-        if !entry.role.hasTeams { entry.teams = [] }
+        // An integration without teams would reach the cases of all.
+        if !entry.role.hasTeams, entry.role != .integration { entry.teams = [] }
         if entry.role != .aiAgent { entry.queues = [] }
         if !entry.role.mayOwn { (entry.skills, entry.caseLimit, entry.phones) = ([], 0, []) }
         if !entry.role.isPerson { entry.hasEmailNotifications = false }
@@ -25,8 +26,9 @@ extension Role {
     /// Orders the roles by their rights. An admin can give themselves all others.
     fileprivate var rank: Int {
         switch self {
-        case .admin: 3
-        case .supervisor: 2
+        case .admin: 4
+        case .supervisor: 3
+        case .integration: 2
         case .requester: 0
         default: 1
         }

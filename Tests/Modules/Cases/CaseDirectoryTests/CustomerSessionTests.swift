@@ -75,4 +75,17 @@ import Testing
         moved.email = "stranger@example.org"
         #expect(boss.limited(by: moved).email.isEmpty)
     }
+
+    @Test func aRestoredProgramKeepsItsTeamsAndQueues() {
+        var crm = UserRecord(id: UserID("crm"), role: .integration)
+        let unlimited = crm
+        crm.teams = [TeamID("blue")]
+        #expect(crm.limited(by: crm) == crm)
+        #expect(crm.limited(by: unlimited) == crm)
+        let channel = UserRecord(id: crm.id, role: .intake)
+        #expect(channel.limited(by: crm) == channel)
+        var bot = UserRecord(id: UserID("bot"), role: .aiAgent)
+        bot.queues = [QueueID("support")]
+        #expect(bot.limited(by: bot) == bot)
+    }
 }
