@@ -178,6 +178,7 @@ package final class Node: Service, Sendable {
             clock: parts.clock,
             readers: parts.readers,
             secretKeys: try parts.directory.secretKeys(),
+            logger: parts.logger,
             isAlive: { network?.links.isAlive($0) ?? ($0 == node) }
         )
         network?.serve(context)

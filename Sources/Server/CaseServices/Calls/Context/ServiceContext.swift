@@ -5,6 +5,7 @@ import CaseRuntime
 import CaseStore
 import HTTP2Server
 import HTTP2Transport
+import Logging
 import NIOCore
 import NIOPosix
 import Primitives
@@ -49,6 +50,7 @@ package final class ServiceContext: Sendable {
     /// Encrypts a ``SealedToken``. Its key follows the directory's token key.
     let tokenSeal: TokenSeal
     let secretKeys: SecretKeys
+    let log: RateLimitedLogger
     /// True if the node serves a read-only copy of the data, restored from a backup.
     let isReadOnly: Bool
     /// Tracks the staff who are active on this node.
@@ -61,6 +63,7 @@ package final class ServiceContext: Sendable {
         clock: SystemClock,
         readers: NIOThreadPool,
         secretKeys: SecretKeys,
+        logger: Logger,
         isAlive: @escaping @Sendable (NodeID) -> Bool
     ) {
         precondition(!shards.isEmpty && shards.count <= ShardID.countMax)
@@ -71,6 +74,7 @@ package final class ServiceContext: Sendable {
         self.readers = readers
         self.secretKeys = secretKeys
         self.isAlive = isAlive
+        log = RateLimitedLogger(logger)
         isReadOnly = system.machine.state.restoration?.isReadOnly == true
         presence = NodePresence(node: node, clock: clock)
         seal = TokenSeal { system.machine.version.state.cluster?.secret ?? [] }

@@ -120,11 +120,10 @@ final class RequestedLinks: Sendable {
         return "/my/signin#\(link.text(context.tokenSeal))"
     }
 
-    /// Plus addresses and Unicode spellings of a domain reach one inbox, but their links open other
-    /// accounts. They share a limit, above which each network still gets one link.
+    /// The spellings of an address reach one inbox, but their links open other accounts. They share
+    /// a limit, above which each network still gets one link.
     private func admitsSpelling(_ contact: String, from network: String) async throws -> Bool {
-        let ascii = ContactURI.address(in: contact).map { OutgoingMail.ascii($0) } ?? contact
-        let inbox = ContactURI.quotaName(ContactURI.mail(ascii) ?? contact)
+        let inbox = ContactURI.inbox(contact)
         if inbox == contact { return true }
         if try await admits("spellings of \(inbox)", perHour: Self.perAddressPerHour) {
             return true

@@ -2,6 +2,7 @@ import CaseAPI
 import CaseDirectory
 import CaseModel
 import CaseRuntime
+import Mail
 import Primitives
 import ShardRuntime
 
@@ -44,7 +45,7 @@ extension ServiceContext {
     ) async throws -> Bool {
         let settings = system.machine.state.settings
         let limits = [
-            (ContactURI.quotaName(uri), settings.automaticEmails),
+            (ContactURI.inbox(uri), settings.automaticEmails),
             ("all", settings.acknowledgements),
         ]
         for (name, limit) in limits.prefix(forAll ? 2 : 1) {
@@ -59,7 +60,11 @@ extension ServiceContext {
                 perHour: UInt32(clamping: limit),
                 key: key
             )
-            guard try await grants(take, in: shard(of: counter)) else { return false }
+            if try await grants(take, in: shard(of: counter)) { continue }
+            if name == "all" {
+                log.notice("reached the hourly limit of acknowledgements for all addresses")
+            }
+            return false
         }
         return true
     }
@@ -76,5 +81,15 @@ extension ServiceContext {
             }
         }
         return try await propose(take, to: shard) == .success(.granted)
+    }
+}
+
+extension ContactURI {
+    /// Returns the name under which emails to the `mailto:` address `uri` are counted. Plus
+    /// addresses, quoted names and Unicode spellings of a domain all reach one inbox.
+    static func inbox(_ uri: String) -> String {
+        guard let address = address(in: uri) else { return uri }
+        let bare = address.utf8.filter { !#""\"#.utf8.contains($0) }
+        return quotaName(mail(OutgoingMail.ascii(String(decoding: bare, as: UTF8.self))) ?? uri)
     }
 }

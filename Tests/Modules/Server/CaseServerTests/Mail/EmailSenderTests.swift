@@ -190,6 +190,23 @@ extension MailTests {
         }
     }
 
+    @Test func theSpellingsOfAnAddressShareItsLimit() async throws {
+        try await withinOneHour { scene, isSameHour in
+            let spellings = [
+                "ann@kund.example", "ann+1@kund.example", "ann@ku\u{AD}nd.example",
+                "ann@\u{FF4B}und.example", "ann@kund\u{3002}example", #""ann"@kund.example"#,
+                #""a\nn"@kund.example"#,
+            ]
+            var acknowledged: [Bool] = []
+            for (number, address) in spellings.enumerated() {
+                let made = try await submit(scene, "\(number)@kund.example", from: address)
+                acknowledged.append(try await history(scene, made.idText).count > 1)
+            }
+            guard isSameHour() else { return }
+            #expect(acknowledged == [true, true, true, true, false, false, false])
+        }
+    }
+
     /// The limits on acknowledgements start anew at each full hour. If one passes, `body` must
     /// return without counting, and runs again on a new node.
     private func withinOneHour(
