@@ -35,7 +35,11 @@ import Testing
             let new = try await office.mail("With a target")
             node.advance(by: .minutes(30))
             check(try await row(new, in: "unassigned"), is: "due in 3 h")
-            node.advance(by: .seconds(7 * 3_600))
+            eva.see(0, of: "#case-\(new) .due .soon")
+            node.advance(by: .seconds(3 * 3_600))
+            _ = try await row(new, in: "unassigned")
+            eva.see("due in 30 min", in: "#case-\(new) .due .soon")
+            node.advance(by: .seconds(4 * 3_600))
             check(try await row(new, in: "unassigned"), is: "overdue 3 h")
         }
     }

@@ -8,6 +8,8 @@ import WebPages
 struct RelativeTime: Component {
     /// Stands for the distance in a moment's words.
     static let gap = "{}"
+    /// A deadline stands out once it is this near.
+    static let soonMinutes = 60
 
     /// Milliseconds since 1970.
     let at: Int64
@@ -40,7 +42,7 @@ struct RelativeTime: Component {
         let count = minutes / [1, 60, 1_440][unit]
         let distance = Self.units(t)[unit].replacing(Self.gap, with: "\(count)")
         let words = (coming ?? past).replacing(Self.gap, with: distance)
-        let look = coming == nil ? "late" : "soon"
+        let look = coming == nil ? "late" : left <= Self.soonMinutes ? "soon" : "soft"
         let deadline = ahead.map { #" data-ahead="\#($0)" class="\#(look)""# as HTML }
         return """
             <time datetime="\(date.ISO8601Format())" data-past="\(past)"\(deadline)>\(words)</time>

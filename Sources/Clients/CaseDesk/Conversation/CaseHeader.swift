@@ -95,7 +95,7 @@ struct SLADeadline {
     enum Target { case firstResponse, nextReply, resolution }
 
     /// A deadline is shown as near from this many seconds before it.
-    private static let nearSeconds: Double = 3_600
+    private static let nearSeconds = Double(RelativeTime.soonMinutes * 60)
 
     let target: Target
     /// Milliseconds since 1970.

@@ -9,7 +9,8 @@ const formats = Object.fromEntries(Object.entries({
   weekday: { weekday: "short" }, month: { month: "short", year: "numeric" }, whole: { dateStyle: "full", timeStyle: "short" },
 }).map(([name, options]) => [name, new Intl.DateTimeFormat(locale, options).format]));
 
-// Rounds as Moment.swift does.
+// Rounds, and marks a near deadline, as RelativeTime.swift does.
+const soonMinutes = 60;
 function distance(minutes) {
   const unit = minutes < 120 ? 0 : minutes < 2 * 1_440 ? 1 : 2;
   return units.split("|")[unit].replace("{}", Math.floor(Math.max(1, minutes) / [1, 60, 1_440][unit]));
@@ -25,7 +26,7 @@ export function writeTimes(root) {
     const words = isAhead ? ahead.replace("{}", distance(left)) : past?.replace("{}", distance(-left)) ?? formats[format](at);
     // An unchanged text keeps the user's selection.
     if (time.textContent !== words) time.textContent = words;
-    if (ahead) time.className = isAhead ? "soon" : "late";
+    if (ahead) time.className = !isAhead ? "late" : left <= soonMinutes ? "soon" : "soft";
     time.title = formats.whole(at);
   }
 }
