@@ -96,6 +96,22 @@ import Testing
         }
     }
 
+    @Test func theCustomersPageNamesTheAssigneeOnceTheyHaveWritten() async throws {
+        try await withOffice { office, node in
+            let outbox = try await office.openOutbox()
+            try await node.ctl("queue set support --send-acknowledgement")
+            let id = try await office.mail("Lamp")
+            let (ann, email) = (
+                Session(node), try await outbox.email { $0.text.contains("/case#") }
+            )
+            try await ann.open(link: email.text.match(#"http\S+/case#\S+"#))
+            ann.see(no: "looking after", in: "#moves")
+            try await node.ctl("case reply \(id) Hello", as: office.eva)
+            try await ann.reload()
+            ann.see("is looking after your case", in: "#moves")
+        }
+    }
+
     @Test func aStrangerWhoClaimsToBeAColleagueGetsNoReplies() async throws {
         try await withOffice { office, node in
             try await office.openOutbox()

@@ -57,6 +57,8 @@ struct CustomerCasePage: Component {
 
     /// Names the assignee once they have written to the customer.
     private var assignee: HTML? {
+        // An automatic reply's author is empty too.
+        guard !record.assignee.isEmpty else { return nil }
         let last = entries.last { $0.kind == .reply && $0.author.id == record.assignee }
         guard !record.hasEnded, record.status != .resolved, let last, last.role != .aiAgent else {
             return nil

@@ -26,8 +26,10 @@ enum ErrorPage {
         var next = (path: "/", label: t("Go back"))
         // A link's cookie is not sent to `/`, which would ask its holder to sign in as staff.
         if let reader, reader.role == .requester { next.path = DeskRoutes.home(of: reader) }
-        // The holder of a link knows that the case existed.
-        if error.code == .notFound, reader?.onlyCase.isEmpty == false {
+        if error.code == .notFound, error.field == "attachment" {
+            title = t("There is no such page.")
+        } else if error.code == .notFound, reader?.onlyCase.isEmpty == false {
+            // The holder of a link knows that the case existed.
             title = t("This link no longer opens the case")
             reason = t("The case now belongs to another customer, or was removed.")
             next = (SignInPage.Audience.customer.path, t("See your cases"))
