@@ -310,12 +310,15 @@ def test_a_large_import_survives_kills_and_emails_nobody(cluster, relay):
         if loaded() > count / 4:
             os.kill(loader.pid, signal.SIGKILL)
 
+    def status_of(node):
+        """None while the node refuses calls: after its start, and after a jump of its clock, until its directory is up to date."""
+        with contextlib.closing((client := Api(cluster, "sam", node)).connection):
+            code, answer = client.send("Cluster/Status", {})
+        assert code in (200, 503), answer
+        return answer if code == 200 else None
+
     def has_leaders():
-        # A node that has just started refuses calls until its directory is up to date.
-        client = Api(cluster, "sam")
-        with contextlib.closing(client.connection):
-            status, answer = client.send("Cluster/Status", {})
-        return status == 200 and all(group["leader"] for group in answer["groups"])
+        return (answer := status_of(1)) and all(group["leader"] for group in answer["groups"])
 
     def kill_leader():
         work()
@@ -359,8 +362,9 @@ def test_a_large_import_survives_kills_and_emails_nobody(cluster, relay):
     assert {number: exported[number] for number in digests} == digests
 
     def is_idle():
-        groups = [group for node in NODES for group in api(cluster, "Cluster/Status", node)["groups"][1:]]
-        return all(group["leader"] and today <= group["time"] < (group["next_due_at"] or "9") for group in groups)
+        answers = [status_of(node) for node in NODES]
+        return all(answers) and all(group["leader"] and today <= group["time"] < (group["next_due_at"] or "9")
+                                    for answer in answers for group in answer["groups"][1:])
 
     with open(cluster.work / "jump", "r+b") as file:
         shift = memoryview(mmap.mmap(file.fileno(), 0)).cast("q")
