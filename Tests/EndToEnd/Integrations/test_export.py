@@ -314,7 +314,7 @@ def test_a_large_import_survives_kills_and_emails_nobody(cluster, relay):
         """None while the node refuses calls: after its start, and after a jump of its clock, until its directory is up to date."""
         with contextlib.closing((client := Api(cluster, "sam", node)).connection):
             code, answer = client.send("Cluster/Status", {})
-        assert code in (200, 503), answer
+        assert code == 200 or answer["kind"] in ("starting", "directory-old"), answer
         return answer if code == 200 else None
 
     def has_leaders():
