@@ -155,13 +155,13 @@ struct RestoreCommand: AsyncParsableCommand {
         if !report.removedStaff.isEmpty {
             let names = report.removedStaff.joined(separator: ", ")
             lines.append(
-                "Staff who were removed later stay removed: \(names). To undo that: casectl agent restore NAME"
+                "Staff who were removed later, and integrations that lost all their teams, stay removed: \(names). To undo that: casectl agent restore NAME"
             )
         }
         if !report.limitedStaff.isEmpty {
             let names = report.limitedStaff.joined(separator: ", ")
             lines.append(
-                "Staff who later lost a role, the admin permission, their address or their single sign-on link don't get it back: \(names)."
+                "Staff who later lost a role, a team, the admin permission, their address or their single sign-on link don't get it back: \(names)."
             )
         }
         if !readOnly { lines += ["Missing: all changes since then."] + report.advice }
@@ -302,7 +302,7 @@ extension RestoreReport {
                 : "Sign in again to \(mailboxesToSignIn.joined(separator: ", ")): the key of the old sign-in (secret.keys) is not here.",
             pausedWebhooks.isEmpty
                 ? nil
-                : "Check the webhooks \(pausedWebhooks.joined(separator: ", ")): they are paused, because they were removed or changed later.",
+                : "Check the webhooks \(pausedWebhooks.joined(separator: ", ")): they are paused, because they or their users were removed or changed later.",
             "Make sure that the former cluster is stopped, then run: casectl cluster open",
             "Start a backup in a new folder with casectl backup create TARGET, and then keep a copy of the new rescue.json.",
             replacedData

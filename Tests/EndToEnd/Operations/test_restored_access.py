@@ -83,3 +83,32 @@ def test_removed_staff_rights_keys_and_sessions_stay_gone(cluster, relay, protoc
     with pytest.raises(grpc.RpcError, match="UNAUTHENTICATED"):
         internal("Access", "OpenLink", secret=link)
     admin("agent restore rolf")
+
+
+def test_teams_that_were_taken_away_stay_gone(cluster):
+    def admin(words):
+        return cluster.ctl("admin", *words.split())
+
+    start(cluster)
+    cluster.add("sara", "--role", "supervisor")
+    for words in ("team add a", "team add b", "agent add eva --team a --team b", "agent add narrowed --role integration --team a --team b",
+                  "agent add limited --role integration", "agent add widened --role integration --team a",
+                  "agent add moved --role integration --team b", "agent add to-new-team --role integration",
+                  "webhook add crm --url https://crm.example/hook --user moved"):
+        admin(words)
+    backup(cluster, "create", "backup")
+    cut = create(cluster)
+    for words in ("team add new", "agent set to-new-team --team new", "agent set widened --team a --team b",
+                  *(f"agent set {name} --team a" for name in ("eva", "narrowed", "limited", "moved"))):
+        admin(words)
+    last = create(cluster)
+    until("the backup catches up", lambda: (admin("backup status")[0]["restorable_until"] or "") > last)
+
+    cluster.stop(1)
+    report = cluster.offline(1, "restore", "backup", "--replace", "--at", cut)
+    assert (report["removed_staff"], report["limited_staff"]) == (["moved", "to-new-team"], ["eva", "limited", "narrowed"])
+    assert report["paused_webhooks"] == ["crm"]
+    start(cluster)
+    until("a new admin token", (cluster.work / "data-1/admin.token").exists)
+    teams = {found["name"]: found["teams"] for found in admin("agent list") if found["name"] not in ("admin", "sara")}
+    assert teams == {name: ["a"] for name in ("eva", "limited", "narrowed", "widened")}

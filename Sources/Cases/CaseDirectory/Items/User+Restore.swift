@@ -13,7 +13,13 @@ extension UserRecord {
             entry.linkedAccount = Self.unlinking
         }
         entry.contacts = contacts.filter { later.contacts.contains($0) }
-        // An integration without teams would reach the cases of all.
+        // An integration without teams reaches the cases of all.
+        if later.role == .integration, !later.teams.isEmpty {
+            let reachedAll = entry.role == .integration && teams.isEmpty
+            entry.teams = reachedAll ? later.teams : teams.filter { later.teams.contains($0) }
+        } else if later.role.hasTeams, entry.role.hasTeams {
+            entry.teams = teams.filter { later.teams.contains($0) }
+        }
         if !entry.role.hasTeams, entry.role != .integration { entry.teams = [] }
         if entry.role != .aiAgent { entry.queues = [] }
         if !entry.role.mayOwn { (entry.skills, entry.caseLimit, entry.phones) = ([], 0, []) }

@@ -150,7 +150,8 @@ struct LaterChanges {
     }
 
     /// Returns the staff and programs that were removed later, and the new entries of those that
-    /// lost a role, the admin permission, their address or their link to the identity provider.
+    /// lost a role, a team, the admin permission, their address or their link to the identity
+    /// provider. An integration that has no team left is removed, because it would reach all cases.
     func staffChanges(
         in restored: SystemState
     ) -> (removed: [UserID], limited: [UserRecord]) {
@@ -161,20 +162,29 @@ struct LaterChanges {
                 removed.append(entry.id)
                 continue
             }
-            let rest = entry.limited(by: newest)
-            if rest != entry { limited.append(rest) }
+            var rest = entry.limited(by: newest)
+            rest.teams.removeAll { restored.team($0) == nil }
+            let needsTeam = newest.role == .integration && !newest.teams.isEmpty
+            if needsTeam, rest.role == .integration, rest.teams.isEmpty {
+                removed.append(entry.id)
+            } else if rest != entry {
+                limited.append(rest)
+            }
         }
         return (removed, limited)
     }
 
     /// Returns the webhooks, paused, that were removed, paused or given another receiver later. Either
-    /// version may be the one that must get no more cases, so an admin decides.
+    /// version may be the one that must get no more cases, so an admin decides. The webhooks of a
+    /// user whom the restore removes are paused too.
     func webhooksToPause(in restored: SystemState) -> [WebhookRecord] {
-        restored.webhooks.compactMap { webhook in
+        let removed = Set(staffChanges(in: restored).removed.map(\.rawValue))
+        return restored.webhooks.compactMap { webhook in
             let later = isDirectoryLost ? nil : (directory ?? restored).webhook(webhook.name)
             guard !webhook.isPaused else { return nil }
             if let later, !later.isPaused, later.url == webhook.url, later.secret == webhook.secret,
-                later.user == webhook.user, later.headerValue == webhook.headerValue
+                later.user == webhook.user, later.headerValue == webhook.headerValue,
+                !removed.contains(webhook.user)
             {
                 return nil
             }
