@@ -78,6 +78,12 @@ def a_search_goes_on(node, eva):
     eva.page.route(address, end_early)
     eva.page.goto(address)
     expect(eva.page.locator("#cases li a")).to_have_count(LAMPS)
+    # The page refreshes itself once a minute and after a lost stream. That fetches only the first page again.
+    eva.page.evaluate("""() => new Promise(done => {
+        document.addEventListener("page:updated", () => done());
+        new BroadcastChannel(`cases ${document.documentElement.dataset.reader}`).postMessage(["page"]);
+    })""")
+    assert eva.page.locator("#cases li:not(.gone) a").count() == LAMPS
 
 
 def test_filters_are_alternatives_and_find_a_follow_up_by_the_closed_cases_values(node, samples):

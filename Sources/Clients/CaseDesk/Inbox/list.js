@@ -13,6 +13,8 @@ let isTyping = false;
 const isHeld = section => section.querySelector(isTyping ? "ul :focus" : "ul:hover, ul :focus") !== null;
 // The rows of newly arrived cases that are not shown yet, keyed by ID.
 const waiting = new Map();
+// The rows that came from a search's later pages. A refresh fetches only the first page, so it says nothing about them.
+const fromLaterPages = new WeakSet();
 
 // Updates the list with a row that the server sent. `row` is not yet part of this page's DOM. An empty row means that
 // the user can no longer see the case. `ranks` has the row's sort key in each list that the stream follows, or an empty
@@ -152,7 +154,7 @@ function merge(fresh) {
   const rows = [...fresh.querySelectorAll("li[id]")], ids = new Set(rows.map(row => row.id));
   for (const old of [...section.querySelectorAll("li[id]"), ...waiting.values()]) {
     const { rank } = old.dataset;
-    if (!ids.has(old.id) && rank >= first && (!last || rank <= last)) leave(old, section);
+    if (!ids.has(old.id) && !fromLaterPages.has(old) && rank >= first && (!last || rank <= last)) leave(old, section);
   }
   // Immediately show new rows that belong at the end of the list, because appending them does not move the rows on
   // screen.
@@ -183,7 +185,11 @@ export async function searchOn() {
   if (!fresh || !next.isConnected) return;
   // Add the new rows directly. `merge` would drop or delay some of them if the pages overlap.
   section.dataset.last = fresh.dataset.last;
-  for (const row of fresh.querySelectorAll("li[id]")) if (!document.getElementById(row.id)) place(dress(row, section), section);
+  for (const row of fresh.querySelectorAll("li[id]")) {
+    if (document.getElementById(row.id)) continue;
+    fromLaterPages.add(row);
+    place(dress(row, section), section);
+  }
   for (const part of ["ul + p", "#reach"]) section.querySelector(part).replaceWith(fresh.querySelector(part));
   writeTimes(section);
   await searchOn();
