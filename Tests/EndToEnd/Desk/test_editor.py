@@ -24,6 +24,7 @@ DOCS = """<b style="font-weight:normal"><p style="margin-bottom:0pt"><span style
 TEXTS = {
     "2 * 3, a_b_c, _x_, **y**, `z`, ~5, [a](b), &lt;b&gt;, &amp;amp;, C:\\new": r"2 \* 3, a_b_c, \_x\_, \*\*y\*\*, \`z\`, \~5, \[a\](b), \<b>, \&amp;, C:\\new",
     "1. a<br># b<br>- c<br>&gt; d<br>===<br>#5 -3 {first_name} @ann_b": "1\\. a\n\\# b\n\\- c\n\\> d\n\\===\n#5 -3 {first_name} @ann_b",
+    "| a | b |<br>|---|---|<br>c | d<br>:-- | --": "| a | b |\n\\|---|---|\nc | d\n\\:-- | --",
     "a<b> b </b>c <b>d.</b>e f<i>g</i>h <b><i>i</i>j</b>": "a **b** c **d.**&#101; &#102;_g_&#104; **_i_&#106;**",
     "https://e.org/a_b_c. https://e.org/_a_(b) <b>www.e.org</b>!": r"https://e.org/a_b_c. [https://e.org/\_a\_(b)](<https://e.org/_a_(b)>) **[www.e.org](http://www.e.org)**!",
     "Hi!<a href='mailto:a@e.org'>[me]</a> <code>a`b</code> <s>c</s>": r"Hi\![\[me\]](mailto:a@e.org) ``a`b`` ~~c~~",

@@ -124,7 +124,7 @@ function withAnchors(text, { anchors, rows }) {
 // `isOther` selects the second mark of a list, which parts it from a list before it.
 function markdownOfBlock({ runs, level, items, start, quote, code, language = "" }, isOther) {
   if (level) return `${"#".repeat(level)} ${inline(runs.map(run => ({ ...run, bold: undefined }))).replace(/#$/, "\\#")}`;
-  if (runs) return inline(runs).replace(/^(?:>|#(?=#{0,5}(?: |$))|[-+](?= |$)|[-=](?=[-= ]*$))/, "\\$&").replace(/^(\d{1,9})([.)](?: |$))/, "$1\\$2");
+  if (runs) return inline(runs).replace(/^(?:>|#(?=#{0,5}(?: |$))|[-+](?= |$)|[-=|:](?=[-=|: ]*$))/, "\\$&").replace(/^(\d{1,9})([.)](?: |$))/, "$1\\$2");
   if (quote) return indented(write(quote), "> ", "> ");
   if (!items) return code === undefined ? "___" : [fenceFor(code, 3) + language, code.trimEnd(), fenceFor(code, 3)].join("\n");
   const texts = items.map(item => write(item, true));
