@@ -358,8 +358,8 @@ let moduleTests = [
             "CaseStore",
             "DiskSimulator", "HTTP2Server", "HTTP2Transport", "Mail", "Primitives",
             "ProcessSupport", "RPC", "RPCServer", "RaftCore", "ReplicaStore", "ReplicationLog",
-            "ShardRuntime", "TestSupport", "TestTraits", "Logging", "NIOCore", "NIOPosix",
-            "ServiceLifecycle",
+            "ShardRuntime", "TestSupport", "TestTraits", "Logging", "NIOCore", "NIOEmbedded",
+            "NIOPosix", "ServiceLifecycle",
         ]
     ),
     suite(

@@ -6,7 +6,7 @@ import Synchronization
 package final class TLSContext: Sendable {
     /// Whether this context is for a client or a server.
     package let role: HTTP2Handler.Role
-    private let configuration: TLSConfiguration
+    package let configuration: TLSConfiguration
     private let current: Mutex<Loaded>
 
     /// Loads the configured certificates and key. Later changes to their files take effect only

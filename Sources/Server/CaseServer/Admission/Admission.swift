@@ -21,8 +21,6 @@ final class Admission: Sendable {
     private static let admitPath = "/casecluster.node.Admission/Admit"
     /// The pause between two rounds of greetings.
     private static let interval = Duration.milliseconds(500)
-    /// The interval at which the secret's file is read while no node is missing.
-    private static let restInterval = Duration.seconds(5)
     /// A node listens this long before it founds, so that members whom `--peers` does not name can
     /// greet it.
     private static let foundingDelay = Duration.seconds(2)
@@ -50,7 +48,7 @@ final class Admission: Sendable {
     private let files: AdmissionFiles
     private let logger: Logger
     private let state: Mutex<State>
-    /// Rings while a node may be missing.
+    /// Rings while a node may be missing, and when the secret's file may have changed.
     private let alarm = JobAlarm()
 
     /// The node's public key, once `open` has returned.
@@ -323,15 +321,21 @@ final class Admission: Sendable {
 
     private func start() async throws {
         try await listen(with: state.withLock { $0.secret })
+        let secretFile = FileWatch(logger: logger, onChange: alarm.ring)
+        secretFile.follow([files.configuration.clusterSecretPath])
         let watch = Task {
+            defer { secretFile.stop() }
             var complaint = ""
             while await waitForRound() {
                 await findMissing()
                 await stayIfReplaced()
+                secretFile.follow([files.configuration.clusterSecretPath])
                 do {
                     try await followSecret()
                     complaint = ""
                 } catch {
+                    // The port may be closed now, so the next try is soon.
+                    alarm.ring()
                     guard exchange(&complaint, with: "\(error)") != "\(error)" else { continue }
                     logger.error(
                         "failed to change the cluster secret",
@@ -348,7 +352,7 @@ final class Admission: Sendable {
         guard let context = state.withLock({ $0.running?.context }) else {
             return await pause(Self.interval)
         }
-        return await context.wait(for: alarm, after: Self.interval, atMost: Self.restInterval)
+        return await context.wait(for: alarm, after: Self.interval)
     }
 
     private func followSecret() async throws {

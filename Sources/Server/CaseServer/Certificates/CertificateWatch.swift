@@ -14,21 +14,21 @@ import Synchronization
 /// If a new file is unusable, the node logs the error once and keeps the old certificate. The error
 /// may be temporary: a check can run after the certificate was replaced but before its key was.
 final class CertificateWatch: Sendable {
-    /// The interval between checks of the files, in seconds. A new certificate takes effect within
-    /// this time.
-    static let pollSeconds: Int64 = 10
+    /// The interval between checks for expiry, and for changes that `FileWatch` has missed.
+    private static let checkInterval = TimeAmount.minutes(1)
     /// How long before expiry the warnings begin, in seconds. It is long because the people who
     /// renew certificates may be away.
     static let warningSeconds: Int64 = 30 * 86_400
     /// For a short-lived certificate, warnings begin in the last `1 / warningPart` of its lifetime.
     static let warningPart: Int64 = 3
-    /// The number of checks after which a warning is repeated (twice a day).
-    static let repeatAfterPolls = 4_320
+    /// The time after which a warning is repeated, in seconds.
+    private static let repeatSeconds: Int64 = 12 * 3_600
 
     private struct State {
         var contexts: [TLSContext] = []
         var task: RepeatedTask?
-        var polls = 0
+        var watch: FileWatch?
+        var warnedAt: Int64?
         /// The hour since 1970 in which `renewOwn` last ran.
         var renewalHour: Int64?
         /// The last error logged about certificate files that could not be loaded.
@@ -39,6 +39,8 @@ final class CertificateWatch: Sendable {
     private let now: @Sendable () -> Int64
     private let ownFolder: String?
     private let state = Mutex(State())
+    /// Held during a check, because the timer and a changed file may both start one.
+    private let checking = Mutex(())
 
     /// `now` is the wall clock's time in seconds since 1970. The node's own certificates in
     /// `ownFolder` are renewed.
@@ -55,7 +57,10 @@ final class CertificateWatch: Sendable {
     /// Adds a TLS context to watch. Ignores nil.
     func add(_ context: TLSContext?) {
         guard let context else { return }
-        state.withLock { $0.contexts.append(context) }
+        state.withLock { state in
+            state.contexts.append(context)
+            state.watch?.follow(context.files)
+        }
     }
 
     /// The validity periods of the certificates in use. If several certificates have the same file
@@ -85,34 +90,43 @@ final class CertificateWatch: Sendable {
         return dated + (complaint.isEmpty ? [] : [Problem(.certificate, on: node, complaint)])
     }
 
-    /// Checks the certificates immediately and then periodically, on the `files` thread pool.
+    /// Checks the certificates at once, after a change of their files, and periodically, on the
+    /// `files` thread pool.
     func start(on eventLoop: any EventLoop, files: NIOThreadPool) {
-        let time = TimeAmount.seconds(Self.pollSeconds)
-        let task = eventLoop.scheduleRepeatedTask(initialDelay: .zero, delay: time) {
-            [weak self] _ in
+        let submit: @Sendable () -> Void = { [weak self] in
             guard let self else { return }
             files.submit { state in
-                if case .active = state { self.poll() }
+                if case .active = state { self.check() }
             }
+        }
+        state.withLock { state in
+            state.watch = FileWatch(logger: logger, onChange: submit)
+            state.watch?.follow(state.contexts.flatMap(\.files))
+        }
+        let task = eventLoop.scheduleRepeatedTask(initialDelay: .zero, delay: Self.checkInterval) {
+            _ in submit()
         }
         state.withLock { $0.task = task }
     }
 
     func stop() {
         state.withLock { $0.task.take() }?.cancel()
+        state.withLock { $0.watch.take() }?.stop()
     }
 
     /// Checks the certificates once. Blocks on file I/O.
-    func poll() {
-        let (contexts, isDue) = state.withLock { state in
-            defer { state.polls += 1 }
-            return (state.contexts, state.polls % Self.repeatAfterPolls == 0)
+    func check() {
+        checking.withLock { _ in
+            let (contexts, warnedAt) = state.withLock { ($0.contexts, $0.warnedAt) }
+            state.withLock { $0.watch }?.follow(contexts.flatMap(\.files))
+            let isDue = warnedAt.map { abs(now() - $0) >= Self.repeatSeconds } ?? true
+            guard reload(contexts) || isDue else { return }
+            state.withLock { $0.warnedAt = now() }
+            warn(contexts)
         }
-        let isRenewed = reload(contexts)
-        if isRenewed || isDue { warn(contexts) }
     }
 
-    /// Renews the node's own certificates if they are due. Returns the error, which `poll` reports.
+    /// Renews the node's own certificates if they are due. Returns the error, which `check` reports.
     @discardableResult func renewOwn() -> String {
         do { try ownFolder.map(NodeTLS.renewIfDue) } catch { return "\(error)" }
         return ""
@@ -182,6 +196,15 @@ final class CertificateWatch: Sendable {
 
     private static func text(_ seconds: Int64) -> String {
         Date(timeIntervalSince1970: TimeInterval(seconds)).formatted(.iso8601)
+    }
+}
+
+extension TLSContext {
+    /// The paths of the files that `reload` reads.
+    fileprivate var files: [String] {
+        [configuration.certificate, configuration.key, configuration.roots].compactMap {
+            if case .file(let path) = $0 { path } else { nil }
+        }
     }
 }
 

@@ -2,6 +2,8 @@ import Foundation
 import HTTP2Server
 import HTTP2Transport
 import Logging
+import NIOEmbedded
+import NIOPosix
 import TestSupport
 import TestTraits
 import Testing
@@ -92,9 +94,9 @@ import Testing
     @Test func shortLivedCertificateDoesNotWarnEarly() throws {
         let scene = try Scene()
         try scene.put(days: 1)
-        try scene.watch().poll()
+        try scene.watch().check()
         #expect(scene.log.lines.isEmpty)
-        try scene.watch(daysFromNow: 2).poll()
+        try scene.watch(daysFromNow: 2).check()
         #expect(
             scene.log.lines == [
                 "error: a certificate has expired: new connections fail until it is renewed"
@@ -102,24 +104,48 @@ import Testing
         )
     }
 
+    /// The periodic check never comes here, because the test does not advance its loop's time.
+    @Test func replacedFilesWakeTheWatch() async throws {
+        let scene = try Scene()
+        try scene.put(days: 50)
+        let (watch, loop) = (try scene.watch(), NIOAsyncTestingEventLoop())
+        watch.start(on: loop, files: NIOThreadPool.singleton)
+        defer { watch.stop() }
+        func renew(days: Int) async throws {
+            let before = try #require(watch.validities.first).notAfter
+            try scene.put(days: days)
+            try await eventually { try #require(watch.validities.first).notAfter > before }
+        }
+        try await renew(days: 100)
+        // After the whole folder is replaced, a check finds the new one.
+        let former = try TemporaryDirectory()
+        try FileManager.default.moveItem(atPath: scene.folder.path, toPath: former.path + "/old")
+        try FileManager.default.createDirectory(
+            atPath: scene.folder.path,
+            withIntermediateDirectories: false
+        )
+        watch.check()
+        try await renew(days: 300)
+    }
+
     @Test func renewedFilesAreLoadedAndBrokenFilesLoggedOnce() throws {
         let scene = try Scene()
         try scene.put(days: 300)
         let watch = try scene.watch()
-        watch.poll()
-        watch.poll()
+        watch.check()
+        watch.check()
         #expect(scene.log.lines.isEmpty)
         try Data("half a file".utf8).write(to: URL(filePath: scene.certificate))
-        watch.poll()
-        watch.poll()
+        watch.check()
+        watch.check()
         #expect(
             scene.log.lines == [
                 "error: failed to reload certificates: keeping the current ones"
             ]
         )
         try scene.put(days: 20)
-        watch.poll()
-        watch.poll()
+        watch.check()
+        watch.check()
         #expect(
             scene.log.lines.dropFirst() == [
                 "notice: certificates were renewed: new connections use them"
