@@ -35,7 +35,8 @@ struct CommandContext {
         case .aiAgentOwns: record.assigneeRole == .aiAgent
         case .aiAgentSaidNothing:
             record.assigneeRole == .aiAgent && record.assistant?.hasSpoken == false
-        case .aiAgentAnswered: record.hasAIAnswer
+        case .aiAgentOwnsUnmerged: record.assigneeRole == .aiAgent && record.mergeSources.isEmpty
+        case .aiAgentAnswered: record.hasAIAnswer && record.mergeSources.isEmpty
         }
     }
 

@@ -69,7 +69,10 @@ package struct Transition: Hashable, Sendable {
         case aiAgentOwns
         /// An AI agent owns the case, and has neither written nor spoken to the customer.
         case aiAgentSaidNothing
-        /// An AI agent has offered the customer articles or an answer.
+        /// An AI agent owns the case, and no other case is merged into it.
+        case aiAgentOwnsUnmerged
+        /// An AI agent has offered the customer articles or an answer, and no other case is merged
+        /// into this one.
         case aiAgentAnswered
         /// An agent answers a phone call or its transfer, or makes the call that begins the case. A
         /// first answer takes no accepted case from a teammate, and an AI agent's only a new one.

@@ -68,8 +68,9 @@ extension CaseMachine {
     private static let ending: [Transition] = [
         Row(live, .resolve, by: staff, to: .status(.resolved), guards: [.notForSupervisors], effects: .claims),
         Row([.resolved], .acceptSolution, by: [.requester, .link], to: .status(.closed)),
-        // An AI agent can never declare a case solved, but the customer can.
-        Row([.open, .pending], .acceptSolution, by: [.requester, .link], to: .status(.closed), when: .aiAgentOwns),
+        // An AI agent can never declare a case solved, but the customer can. Not after a merge,
+        // because the AI agent has not answered the other case's question.
+        Row([.open, .pending], .acceptSolution, by: [.requester, .link], to: .status(.closed), when: .aiAgentOwnsUnmerged),
         Row(live, .acceptSolution, by: [.requester, .link], to: .status(.closed), when: .aiAgentAnswered),
         Row([.open, .pending], .rejectSolution, by: [.requester, .link], to: .status(.escalated), when: .aiAgentOwns),
         Row([.resolved], .rejectSolution, by: [.requester, .link], to: .work, effects: .reopens),

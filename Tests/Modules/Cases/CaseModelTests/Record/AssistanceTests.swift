@@ -140,6 +140,17 @@ import Testing
         #expect(late.milestones[.resolved] != nil && late.assistance?.outcome == .acknowledged)
     }
 
+    @Test func anAIAgentsAnswerDoesNotCloseAMergedQuestion() throws {
+        let source = MergeSource(id: Fixture.otherID, version: 1, waitsSince: Fixture.now)
+        for record in [try acknowledged(offering: [Self.fuse]).record, try quoted()] {
+            #expect(try step(record, .acceptSolution(), by: .requester).record.status == .closed)
+            let merged = try step(record, .receiveMerge(source), by: .supervisor).record
+            #expect(throws: CaseRefusal.self) {
+                try step(merged, .acceptSolution(), by: .requester)
+            }
+        }
+    }
+
     @Test func withoutArticlesThereIsNothingToAccept() throws {
         let record = try acknowledged(offering: []).record
         #expect(record.assistanceMarks == [.init(.unanswered)])

@@ -178,7 +178,10 @@ enum LifecyclePage {
         case .answerIsMissing: "If the customer is left without a reply."
         case .aiAgentOwns: "If the assignee is an AI agent."
         case .aiAgentSaidNothing: "If the assignee is an AI agent that has said nothing."
-        case .aiAgentAnswered: "If an AI agent has offered articles or an answer."
+        case .aiAgentOwnsUnmerged:
+            "If the assignee is an AI agent, and no case is merged into this one."
+        case .aiAgentAnswered:
+            "If an AI agent has offered articles or an answer, and no case is merged into this one."
         case .agentAnswered:
             "If an agent answers a transfer, or the call of a case that no teammate has accepted. They become the assignee, even above their limit. An AI agent gets only a New case."
         case .callerWaits: "If the customer's call is answered or missed, or leaves a voicemail."
