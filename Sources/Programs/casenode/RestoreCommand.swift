@@ -155,7 +155,7 @@ struct RestoreCommand: AsyncParsableCommand {
         if !report.removedStaff.isEmpty {
             let names = report.removedStaff.joined(separator: ", ")
             lines.append(
-                "Staff who were removed later, and integrations that lost all their teams, stay removed: \(names). To undo that: casectl agent restore NAME"
+                "Accounts that later were removed, or got a role or teams in place of those of that time, are removed: \(names). To bring one back as it was then: casectl agent restore NAME"
             )
         }
         if !report.limitedStaff.isEmpty {
@@ -292,6 +292,17 @@ struct RecoverCommand: AsyncParsableCommand {
 extension RestoreReport {
     fileprivate var cases: UInt64 { shards.reduce(0) { $0 + $1.cases } }
 
+    /// The most names of one kind in the text. The JSON has all.
+    private static let namesMax = 20
+
+    private var undoneNames: String {
+        undoneChanges.sorted { $0.key < $1.key }.map { kind, names in
+            let more = names.count > Self.namesMax ? " and \(names.count - Self.namesMax) more" : ""
+            return
+                "\(kind.replacing("_", with: " ")) \(names.prefix(Self.namesMax).joined(separator: ", "))\(more)"
+        }.joined(separator: "; ")
+    }
+
     fileprivate var advice: [String] {
         let steps = [
             "This node is the whole new cluster. Don't repeat the command on other nodes: start them with empty data directories and --peers, and they join it.",
@@ -303,6 +314,9 @@ extension RestoreReport {
             pausedWebhooks.isEmpty
                 ? nil
                 : "Check the webhooks \(pausedWebhooks.joined(separator: ", ")): they are paused, because they or their users were removed or changed later.",
+            undoneChanges.isEmpty
+                ? nil
+                : "Repeat the later changes that you still want, since they are undone: \(undoneNames).",
             "Make sure that the former cluster is stopped, then run: casectl cluster open",
             "Start a backup in a new folder with casectl backup create TARGET, and then keep a copy of the new rescue.json.",
             replacedData

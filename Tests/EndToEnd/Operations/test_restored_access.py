@@ -85,7 +85,7 @@ def test_removed_staff_rights_keys_and_sessions_stay_gone(cluster, relay, protoc
     admin("agent restore rolf")
 
 
-def test_teams_that_were_taken_away_stay_gone(cluster):
+def test_lost_teams_and_roles_stay_gone_and_undone_changes_are_named(cluster):
     def admin(words):
         return cluster.ctl("admin", *words.split())
 
@@ -94,11 +94,15 @@ def test_teams_that_were_taken_away_stay_gone(cluster):
     for words in ("team add a", "team add b", "agent add eva --team a --team b", "agent add narrowed --role integration --team a --team b",
                   "agent add limited --role integration", "agent add widened --role integration --team a",
                   "agent add moved --role integration --team b", "agent add to-new-team --role integration",
-                  "webhook add crm --url https://crm.example/hook --user moved"):
+                  "webhook add crm --url https://crm.example/hook --user moved", "agent add vendor --role integration",
+                  "webhook add all --url https://crm.example/all --user widened", "queue add hr --team a", "queue add kept --team a",
+                  "sender block old.example"):
         admin(words)
     backup(cluster, "create", "backup")
     cut = create(cluster)
-    for words in ("team add new", "agent set to-new-team --team new", "agent set widened --team a --team b",
+    for words in ("team add new", "agent set to-new-team --team new", "agent set widened --team a --team b", "agent set vendor --role admin",
+                  "webhook set all --event case.erased", "queue set hr --team b", "sender unblock old.example",
+                  "settings set crm-link https://crm.example/{email}",
                   *(f"agent set {name} --team a" for name in ("eva", "narrowed", "limited", "moved"))):
         admin(words)
     last = create(cluster)
@@ -106,8 +110,9 @@ def test_teams_that_were_taken_away_stay_gone(cluster):
 
     cluster.stop(1)
     report = cluster.offline(1, "restore", "backup", "--replace", "--at", cut)
-    assert (report["removed_staff"], report["limited_staff"]) == (["moved", "to-new-team"], ["eva", "limited", "narrowed"])
-    assert report["paused_webhooks"] == ["crm"]
+    assert (report["removed_staff"], report["limited_staff"]) == (["moved", "to-new-team", "vendor"], ["eva", "limited", "narrowed"])
+    assert report["paused_webhooks"] == ["all", "crm"]
+    assert report["undone_changes"] == {"blocked_senders": ["old.example"], "queues": ["hr"], "settings": ["crm-link"]}
     start(cluster)
     until("a new admin token", (cluster.work / "data-1/admin.token").exists)
     teams = {found["name"]: found["teams"] for found in admin("agent list") if found["name"] not in ("admin", "sara")}

@@ -5,7 +5,8 @@ extension UserRecord {
     /// nothing that was given later, because that may be the harm which the restore undoes.
     package func limited(by later: UserRecord) -> UserRecord {
         var entry = self
-        if later.role.rank <= role.rank { entry.role = later.role }
+        let isLess = later.role == .admin ? isAdmin : role == .supervisor
+        if isLess || later.role == .requester { entry.role = later.role }
         entry.hasAdminPermission = isAdmin && later.isAdmin && entry.role.hasTeams
         // Either address may be the one that must get no sign-in link, so an admin decides.
         if TextKey(email) != TextKey(later.email) { entry.email = "" }
@@ -20,23 +21,22 @@ extension UserRecord {
         } else if later.role.hasTeams, entry.role.hasTeams {
             entry.teams = teams.filter { later.teams.contains($0) }
         }
-        if !entry.role.hasTeams, entry.role != .integration { entry.teams = [] }
-        if entry.role != .aiAgent { entry.queues = [] }
+        if !entry.role.mayNameTeams { entry.teams = [] }
+        entry.queues = entry.role == .aiAgent ? queues.filter { later.queues.contains($0) } : []
         if !entry.role.mayOwn { (entry.skills, entry.caseLimit, entry.phones) = ([], 0, []) }
         if !entry.role.isPerson { entry.hasEmailNotifications = false }
         return entry
     }
-}
 
-extension Role {
-    /// Orders the roles by their rights. An admin can give themselves all others.
-    fileprivate var rank: Int {
-        switch self {
-        case .admin: 4
-        case .supervisor: 3
-        case .integration: 2
-        case .requester: 0
-        default: 1
+    /// True if this account, which `limited(by: later)` has returned, can't be given any rights.
+    ///
+    /// Only a supervisor has the rights of other roles. So after any other change the former role
+    /// would give back what was taken away, and the later one would keep what was given. And an
+    /// integration that has lost its last team would reach all cases.
+    package func mustBeRemoved(becauseOf later: UserRecord) -> Bool {
+        guard role == later.role else {
+            return role == .admin ? !later.isAdmin : later.role != .supervisor
         }
+        return role == .integration && teams.isEmpty && !later.teams.isEmpty
     }
 }

@@ -23,7 +23,7 @@ extension UserRecord: DirectoryItem {
             throw .invalid(field: "user.role", reason: "is the coordinator's own")
         }
         for (field, isAllowed) in [
-            ("user.teams", teams.isEmpty || role.hasTeams || role == .integration),
+            ("user.teams", teams.isEmpty || role.mayNameTeams),
             ("user.queues", queues.isEmpty || role == .aiAgent),
             (contactsField(contacts.first), contacts.isEmpty || role == .requester),
             ("user.skills", skills.isEmpty || role.mayOwn),

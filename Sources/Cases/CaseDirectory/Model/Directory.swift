@@ -15,6 +15,8 @@ extension Role {
     package var mayOwn: Bool { self == .agent || self == .supervisor || self == .aiAgent }
     /// True for the people who are explicitly assigned to teams.
     package var hasTeams: Bool { self == .agent || self == .supervisor || self == .reviewer }
+    /// True for those people, and for an integration, which can be limited to some teams.
+    package var mayNameTeams: Bool { hasTeams || self == .integration }
 }
 
 extension TokenKind {

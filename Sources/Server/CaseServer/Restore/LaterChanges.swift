@@ -151,7 +151,7 @@ struct LaterChanges {
 
     /// Returns the staff and programs that were removed later, and the new entries of those that
     /// lost a role, a team, the admin permission, their address or their link to the identity
-    /// provider. An integration that has no team left is removed, because it would reach all cases.
+    /// provider. See `UserRecord.mustBeRemoved` for the others that are removed.
     func staffChanges(
         in restored: SystemState
     ) -> (removed: [UserID], limited: [UserRecord]) {
@@ -164,8 +164,7 @@ struct LaterChanges {
             }
             var rest = entry.limited(by: newest)
             rest.teams.removeAll { restored.team($0) == nil }
-            let needsTeam = newest.role == .integration && !newest.teams.isEmpty
-            if needsTeam, rest.role == .integration, rest.teams.isEmpty {
+            if rest.mustBeRemoved(becauseOf: newest) {
                 removed.append(entry.id)
             } else if rest != entry {
                 limited.append(rest)
@@ -174,9 +173,14 @@ struct LaterChanges {
         return (removed, limited)
     }
 
-    /// Returns the webhooks, paused, that were removed, paused or given another receiver later. Either
-    /// version may be the one that must get no more cases, so an admin decides. The webhooks of a
-    /// user whom the restore removes are paused too.
+    /// See `SystemState.undoneChanges`.
+    func undoneChanges(in restored: SystemState) -> [String: [String]] {
+        directory.map(restored.undoneChanges) ?? [:]
+    }
+
+    /// Returns the webhooks, paused, that later were removed, paused, or given another receiver or
+    /// content. Either version may be the one that must get no more cases, so an admin decides. The
+    /// webhooks of a user whom the restore removes are paused too.
     func webhooksToPause(in restored: SystemState) -> [WebhookRecord] {
         let removed = Set(staffChanges(in: restored).removed.map(\.rawValue))
         return restored.webhooks.compactMap { webhook in
@@ -184,6 +188,7 @@ struct LaterChanges {
             guard !webhook.isPaused else { return nil }
             if let later, !later.isPaused, later.url == webhook.url, later.secret == webhook.secret,
                 later.user == webhook.user, later.headerValue == webhook.headerValue,
+                later.events == webhook.events, later.format == webhook.format,
                 !removed.contains(webhook.user)
             {
                 return nil

@@ -64,6 +64,7 @@ extension Restore {
         }
         let (removals, revocations) = outcome.later.commands(for: system.state)
         let paused = outcome.later.webhooksToPause(in: system.state)
+        let undone = outcome.later.undoneChanges(in: system.state)
         let retired = outcome.later.retirements(in: system.state)
         let repeated =
             removals + revocations + retired + paused.map { SystemCommand.put($0) }
@@ -124,6 +125,7 @@ extension Restore {
             removedStaff: staff.removed.map(\.rawValue),
             limitedStaff: staff.limited.map(\.name),
             pausedWebhooks: paused.map(\.name),
+            undoneChanges: undone,
             damage: outcome.damage,
             lostAttachments: shards.flatMap(\.lacking).map(\.description),
             mailboxesToSignIn: system.state.mailboxes.filter { keys.open($0.secret) == nil }.map(

@@ -296,6 +296,9 @@ package struct RestoreReport: Encodable {
     package let limitedStaff: [String]
     /// The webhooks that the restore has paused, because they were removed or changed later.
     package let pausedWebhooks: [String]
+    /// The names of the settings, queues, articles and so on whose later changes are undone, by kind,
+    /// such as `blocked_senders`.
+    package let undoneChanges: [String: [String]]
     /// The damaged or missing objects that the restore has worked around.
     package let damage: [String]
     /// The cases that have lost an attachment.

@@ -76,6 +76,20 @@ import Testing
         #expect(boss.limited(by: moved).email.isEmpty)
     }
 
+    @Test(arguments: [Role.agent, .reviewer, .supervisor, .aiAgent, .integration])
+    func aRoleThatWasExchangedDoesNotComeBack(role: Role) {
+        var account = UserRecord(id: UserID("eva"), role: role)
+        let admin = UserRecord(id: account.id, role: .admin)
+        let supervisor = UserRecord(id: account.id, role: .supervisor)
+        #expect(account.limited(by: admin).mustBeRemoved(becauseOf: admin))
+        #expect(!account.limited(by: supervisor).mustBeRemoved(becauseOf: supervisor))
+        #expect(admin.limited(by: account).mustBeRemoved(becauseOf: account))
+        guard role.hasTeams else { return }
+        account.hasAdminPermission = true
+        #expect(admin.limited(by: account) == admin && !admin.mustBeRemoved(becauseOf: account))
+        #expect(account.limited(by: admin) == admin && !admin.mustBeRemoved(becauseOf: admin))
+    }
+
     @Test func aRestoredProgramKeepsItsTeamsAndQueues() {
         var crm = UserRecord(id: UserID("crm"), role: .integration)
         let unlimited = crm
@@ -87,5 +101,9 @@ import Testing
         var bot = UserRecord(id: UserID("bot"), role: .aiAgent)
         bot.queues = [QueueID("support")]
         #expect(bot.limited(by: bot) == bot)
+        var wider = bot
+        wider.queues.append(QueueID("salaries"))
+        #expect(wider.limited(by: bot) == bot)
+        #expect(bot.limited(by: wider) == bot)
     }
 }

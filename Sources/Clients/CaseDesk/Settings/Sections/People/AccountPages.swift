@@ -146,7 +146,7 @@ extension User {
     /// The form hides the fields that don't go with the chosen role, and the cluster refuses them.
     mutating func dropValuesOfOtherRoles() {
         if role?.hasTeams != true { admin = false }
-        if role?.hasTeams != true, role != .integration { teams = [] }
+        if role?.mayNameTeams != true { teams = [] }
         if role?.mayOwn != true { (skills, caseLimit, phones) = ([], 0, []) }
         if role != .agent, role != .supervisor { emailNotifications = false }
         if role != .aiAgent { queues = [] }
