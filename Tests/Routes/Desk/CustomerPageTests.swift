@@ -21,13 +21,14 @@ import Testing
                 }
                 let before = try await office.shown(id)["version"]
                 let links = email.text.split(separator: "\n").filter { $0.contains("#ccl_") }
-                check(links.count, is: 7)
+                check(links.count, is: 8)
                 for found in links {
                     let scanner = Session(node)
                     check(try await scanner.request(.head, String(found)), is: 200)
                     try await scanner.open(link: String(found))
-                    scanner.see("See if it \(answer).", in: "#log")
-                    scanner.see(1, of: "main button")
+                    let isChoice = !found.contains("/case#")
+                    scanner.see("See if it \(answer).", in: isChoice ? "#log" : "#solution")
+                    if isChoice { scanner.see(1, of: "main button") }
                     check(scanner.address + scanner.html, lacks: "ccl_")
                     check(scanner.header("Cache-Control"), is: "no-store")
                 }
@@ -159,8 +160,15 @@ import Testing
     @Test func aMergedCaseLeadsToTheCustomersOwnCaseThatGoesOn() async throws {
         try await withOffice { office, node in
             try await node.add("kim", .requester) { $0.emails = ["kim@kund.example"] }
+            let outbox = try await office.openOutbox()
             let (first, second) = try await (office.mail("Dark hall"), office.mail("Still dark"))
+            try await node.ctl("case reply \(second) --text Coming", as: office.sam)
+            let email = try await outbox.email { $0.text.contains("Coming") }
             try await node.ctl("case merge \(second) --into \(first)", as: office.sam)
+            let reader = Session(node)
+            try await reader.open(link: email.text.match(#"\S+/case#ccl_\S+"#))
+            try await reader.click("Sign in to see case #")
+            check(reader.path, is: "/my/signin")
             let kim = try await node.signIn("kim")
             try await kim.visit("/my/\(second)")
             try await kim.click("Go to case #")
@@ -209,7 +217,8 @@ import Testing
                 as: office.sam
             )
             try await kim.reload()
-            kim.see("Did this solve your problem?", in: "#answer")
+            kim.see("Did this solve your problem?", in: "#solution + form")
+            kim.see("How did we do?", in: "#solution + form + #rating")
             try await kim.press("Yes, this solved it")
             try await kim.press("Send rating", ["Anything to add?": "Quick work"])
             check(try error(of: "rating"), is: "Choose a rating.")

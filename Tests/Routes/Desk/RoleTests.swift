@@ -19,7 +19,7 @@ import Testing
             )
 
             try await kim.visit("/my/\(id)")
-            kim.see("Change the fuse.", in: "#log")
+            kim.see("Change the fuse.", in: "#solution")
             check(kim.html, lacks: "curt")
             try await kim.submit(in: "form[action$=withdraw]")
             check(kim.path, is: "/my")

@@ -26,7 +26,7 @@ struct CustomerCasePage: Component {
 
     var html: HTML {
         let subject = record.customerSubject(t)
-        let messages = entries.filter {
+        var messages = entries.filter {
             [.created, .reply].contains($0.kind) && !$0.text.isEmpty
         }
         let confirmation = choice.flatMap { self.confirmation(of: $0) }
@@ -34,7 +34,14 @@ struct CustomerCasePage: Component {
         // A confirmation leads on to the whole page.
         let isLive = !record.isMerged && confirmation == nil
         let follows: HTML? = isLive ? #" data-case="\#(record.id)""# : nil
-        let answer: HTML = confirmation ?? "\(rating)\(nextStep)"
+        var answer: HTML = confirmation ?? "\(rating)\(nextStep)"
+        // The customer reads the solution before the questions about it, as in the email.
+        if confirmation == nil, question != nil, let last = messages.last, last.isByStaff,
+            last.kind == .reply, last.chat.isEmpty
+        {
+            messages.removeLast()
+            answer = #"<ol id="solution" class="said">\#(message(last))</ol>\#(nextStep)\#(rating)"#
+        }
         return CustomerFrame(session).page(
             title: subject,
             """
@@ -86,11 +93,11 @@ struct CustomerCasePage: Component {
             let isByLink = entry.author.byLink && session.me.onlyCase.isEmpty
             author = "\(isByLink ? t("Via the link sent to \(entry.author.email)") : t("You"))"
         } else if entry.isByBuiltInAIAgent {
-            author = #"<span translate="no">\#(session.me.company)</span>"#
+            author = #"<span translate="no">\#(CustomerFrame(session).name)</span>"#
         } else if entry.isByStaff, entry.author.name + entry.author.id != "" {
             author = Self.name(of: entry)
         } else {
-            let name = entry.author.email.isEmpty ? session.me.company : entry.author.email
+            let name = entry.author.email.isEmpty ? CustomerFrame(session).name : entry.author.email
             author = #"<span translate="no">\#(name)</span>"#
         }
         let body = MessageBody(t: t, caseID: record.id, entry: entry, root: "my").html
@@ -98,9 +105,7 @@ struct CustomerCasePage: Component {
     }
 
     /// Anybody can give the reader's address, so such a message is not shown as theirs.
-    private var unverifiedAuthor: HTML {
-        #"\#(t("Sent in your name")) <span class="tag">\#(t("Unverified"))</span>"#
-    }
+    private var unverifiedAuthor: HTML { "\(t("Sent in your name"))" }
 
     private func message(_ line: ChatMessage, isUnverified: Bool) -> HTML {
         let isMine = line.role == .requester
@@ -200,15 +205,19 @@ struct CustomerCasePage: Component {
         let words =
             hasPassedOn
             ? t("We have received your message. It is not shown on this page.")
-            : t("We handle this together with another case. You can still write to us here.")
+            : t("We handle this together with another case.")
         return #"<div class="ask-you" role="status"><p>\#(words)</p>\#(onwardLink)</div>"#
     }
 
     /// Leads from a merged case to the one that goes on, if that is this customer's too.
     private var onwardLink: HTML? {
         guard let link = record.links.first(where: { $0.kind == .mergedInto }) else { return nil }
-        return
-            #"<p><a class="link" href="/my/\#(link.id)">\#(t("Go to case \(link.number)"))</a></p>"#
+        // An email's link opens only its own case.
+        let (path, words) =
+            session.me.onlyCase.isEmpty
+            ? ("/my/\(link.id)", t("Go to case \(link.number)"))
+            : ("/my/signin", t("Sign in to see case \(link.number)"))
+        return #"<p><a class="link" href="\#(path)">\#(words)</a></p>"#
     }
 
     private func label(isSolved: Bool) -> String {
@@ -266,11 +275,15 @@ struct CustomerCasePage: Component {
     private func closed(unsent: String) -> HTML {
         let new = session.me.onlyCase.isEmpty ? "/my/new" : "/my/signin"
         let link: HTML = #"<a class="link" href="\#(new)">\#(t("Start a new case"))</a>"#
+        // The script shows only the alert, so that must say what to do.
+        let refusal = t(
+            "Your text was not sent, because the case is closed. If you need more help, reply to one of our emails."
+        )
         let kept: HTML =
             unsent.isEmpty
             ? Frame.keptDrafts(t)
             : """
-            \(Frame.alert(t("Your text was not sent, because the case is closed.")))\
+            \(Frame.alert(refusal))\
             <label id="kept">\(t("Your unsent text"))<textarea readonly>\(unsent)</textarea></label>
             """
         return """

@@ -27,7 +27,7 @@ struct CustomerFrame {
         )
     }
 
-    private var name: String { company.isEmpty ? t("Customer support") : company }
+    var name: String { company.isEmpty ? t("Customer support") : company }
 
     /// The link in an email opens one case. The list needs a sign-in, which proves the address.
     private var listLink: HTML? {

@@ -187,6 +187,7 @@ struct EmailComposer {
         let isByAI = message.isByAI
         var blocks: [EmailLayout.Block] = isByAI ? [.plain(AutomaticText.aiDisclosure.text(t))] : []
         let isAsking = message.solves && settings.asksSatisfaction
+        let view = EmailLayout.Button(t("View your case"), pageLink())
         // An AI agent's reply always asks, because only the customer can confirm its solution.
         if !link.isEmpty, isByAI || isAsking {
             blocks += [
@@ -197,8 +198,8 @@ struct EmailComposer {
                 ]),
             ]
             if isAsking { blocks += rating }
+            blocks.append(.link(view))
         } else if !link.isEmpty {
-            let view = EmailLayout.Button(t("View your case"), pageLink())
             blocks.append(message.isAutomatic && offer.isEmpty ? .buttons([view]) : .link(view))
         }
         guard message.solves else {
