@@ -36,6 +36,11 @@ struct InviteCommand: SessionCommand {
                 invitation.secret.isEmpty ? "leads to single sign-on" : "works once, for 7 days"
             lines.append("give this link to \(name); it \(use):")
             lines.append(link.isEmpty ? "PUBLIC-URL/signin#\(invitation.secret)" : link)
+            if link.isEmpty {
+                lines.append(
+                    "replace PUBLIC-URL with the desk's address, or set it once: casectl settings set public-url URL"
+                )
+            }
         }
         try session.show(
             invitation.json,

@@ -173,9 +173,11 @@ final class SearchIndexer: ShardListener {
                 return count
             }
             guard count == 1, !isReplaced else { return }
+            // The error's own words advise a client.
+            let reason = error == .readerTooOld ? "reading the shard took too long" : "\(error)"
             logger.warning(
                 "search index can't be written: searches are incomplete until it recovers",
-                metadata: ["shard": "\(shard)", "error": "\(error)"]
+                metadata: ["shard": "\(shard)", "error": "\(reason)"]
             )
         }
     }
