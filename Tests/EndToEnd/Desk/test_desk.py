@@ -64,7 +64,7 @@ def test_a_case_is_live_on_three_screens_from_question_to_rating(node, browser, 
     pictures(eva, "desk")
     eva.write("A new bulb is on its way.")
     eva.send("Send and resolve")
-    ann.see("A new bulb is on its way.")
+    ann.see("A new bulb is on its way.", "#solution")
     pictures(ann, "customer")
     ann.page.get_by_role("button", name="Yes, this solved it").click()
     for screen in ann, sam:
