@@ -232,6 +232,20 @@ def test_nobody_finds_anothers_draft(node, browser, samples):
     expect(eva.page.locator("#as-note")).to_be_checked()
 
 
+def test_a_draft_is_deleted_after_90_days(node, browser, samples):
+    def in_store(work):
+        return eva.page.evaluate(f"""() => new Promise(done => indexedDB.open("casecluster").onsuccess = ({{ target }}) => {{
+            const change = target.result.transaction("drafts", "readwrite"), drafts = change.objectStore("drafts"), request = {work};
+            change.oncomplete = () => done(request.result);
+        }})""")
+
+    eva = Screen(browser, node.link("eva"))
+    for days in 89, 91:
+        in_store(f"drafts.put({{ at: Date.now() - {days} * 86_400_000 }}, 'sam {days} days')")
+    eva.page.reload()
+    until("only the younger draft is left", lambda: in_store("drafts.getAllKeys()") == ["sam 89 days"])
+
+
 def test_the_keyboard_alone_resolves_a_case(node, browser, samples):
     """Next case, take it, answer it, solve it: without a mouse."""
     nils = Screen(browser, samples[0])

@@ -107,6 +107,15 @@ def write_an_email(browser, node, site, outbox):
     settle(browser)
     until("the draft is back", lambda: shown() == whole)
     browser.wait(HAS_IMAGE, EDITOR)
+
+    # A page that is left while it saves its draft must not keep the next page from reading it.
+    address = browser.run("location.href")
+    for visit in range(5):
+        browser.run("void setInterval(() => document.querySelector('#composer').elements.text.dispatchEvent(new Event('input', { bubbles: true })))")
+        browser.go(f"{address}?visit={visit}")
+        settle(browser)
+        assert shown() == whole
+    browser.wait(HAS_IMAGE, EDITOR)
     browser.click("#composer button[value=send]")
     email = until("Ann has the email", lambda: [mail for _, mail in outbox if "Restart" in mail.get_body("html").get_content()])[0]
     assert whole in browser.run(f"{FORMATTED}(new DOMParser().parseFromString(arguments[0], 'text/html').body)", email.get_body("html").get_content())

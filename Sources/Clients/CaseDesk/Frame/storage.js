@@ -25,9 +25,12 @@ const database = new Promise((done, fail) => {
 // `database` gets the same error.
 database.catch(() => {});
 
+// Runs the one request that `work` makes in a transaction of its own, and returns its result.
 async function inStore(mode, work) {
   const change = (await database).transaction("drafts", mode, { durability: "strict" });
   const found = work(change.objectStore("drafts"));
+  // WebKit suspends a page that is left. A transaction that still waits for that page would block the drafts of all others.
+  change.commit();
   return new Promise((done, fail) => {
     change.oncomplete = () => done(found.result);
     change.onabort = () => fail(change.error);
@@ -123,17 +126,12 @@ async function unseal(name) {
   }
 }
 
-function dropOld() {
+async function dropOld() {
   const oldest = Date.now() - daysMax * 86_400_000;
-  return inStore("readwrite", drafts => {
-    const places = drafts.openCursor();
-    places.onsuccess = () => {
-      const place = places.result;
-      if (place?.value.at < oldest) place.delete();
-      place?.continue();
-    };
-    return places;
-  });
+  for (const place of await inStore("readonly", drafts => drafts.getAllKeys())) {
+    const found = await inStore("readonly", drafts => drafts.get(place));
+    if (found?.at < oldest) await inStore("readwrite", drafts => drafts.delete(place));
+  }
 }
 if (reader) {
   dropOld().catch(() => {});
