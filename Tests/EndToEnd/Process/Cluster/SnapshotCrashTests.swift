@@ -32,6 +32,8 @@ struct SnapshotCrashTests {
     static let piecesMax = 6
     /// The number of kills at each step of the installation.
     static let rounds = TestSize.number("CASECLUSTER_SNAPSHOT_KILLS", else: 1)
+    /// How often a kill is aimed at one step. On a busy machine the step may end before the kill.
+    static let attemptsMax = 3
 
     @Test(.release, arguments: [TestSize.seed])
     func followerSurvivesKillsDuringSnapshotInstall(seed: UInt64) async throws {
@@ -39,10 +41,7 @@ struct SnapshotCrashTests {
         let load = scene.load
         await load.advance(by: Self.repliesBefore)
         for _ in 0..<Self.rounds {
-            try await scene.killInTransfer()
-            for step in [SnapshotAim.Step.prepared, .swap, .installed] {
-                try await scene.killAtStart(step)
-            }
+            for step in SnapshotAim.Step.allCases { try await scene.kill(at: step) }
             try await scene.comeBack()
         }
         print(
@@ -95,8 +94,25 @@ private final class Scene {
 
     deinit { watch.stop() }
 
+    /// Kills the follower during `step`. A kill that came too late does not count.
+    func kill(at step: SnapshotAim.Step) async throws {
+        for attempt in 1...SnapshotCrashTests.attemptsMax {
+            if step == .transfer {
+                if attempt > 1 { try await comeBack() }
+                try await killInTransfer()
+            } else {
+                try await killAtStart(step)
+            }
+            let left = try await noteKill(step)
+            guard let mark = step.leaves, !left.contains(where: { $0.contains(mark) }) else {
+                return
+            }
+        }
+        Issue.record("no kill came \(step.rawValue): \(kills)")
+    }
+
     /// Pauses the follower until it needs a snapshot, resumes it, and kills it during the transfer.
-    func killInTransfer() async throws {
+    private func killInTransfer() async throws {
         let node = try nodes.node(follower)
         node.signal(SIGSTOP)
         // Messages in flight may still reach the follower. Wait until the others consider it down
@@ -113,27 +129,24 @@ private final class Scene {
             pieces: Int.random(in: 0...SnapshotCrashTests.piecesMax, using: &random)
         )
         node.signal(SIGCONT)
-        try await noteKill(.transfer)
     }
 
     /// Waits until the stopped follower is so far behind that it needs a snapshot. Then starts it
     /// and kills it at the given step of the installation.
-    func killAtStart(_ step: SnapshotAim.Step) async throws {
+    private func killAtStart(_ step: SnapshotAim.Step) async throws {
         try await leaveItBehind()
         losesUnsynced.withLock { $0 = true }
         aim.shoot(try nodes.begin(follower), at: step)
-        try await noteKill(step)
     }
 
-    private func noteKill(_ step: SnapshotAim.Step) async throws {
+    /// Waits for the follower's end, and returns the snapshot files that it has left.
+    private func noteKill(_ step: SnapshotAim.Step) async throws -> [String] {
         let status = try await nodes.exit(follower)
         #expect(status == -SIGKILL, "CASECLUSTER_SEED=\(seed) \(step.rawValue)")
         let left = try FileManager.default.contentsOfDirectory(atPath: store)
             .filter { $0.contains(".incoming.") || $0.contains(".snapshot-") }.sorted()
-        if let mark = step.leaves {
-            #expect(left.contains { $0.contains(mark) }, "\(step.rawValue): \(left)")
-        }
         kills.append("\(step.rawValue): \(left.isEmpty ? "-" : left.joined(separator: ", "))")
+        return left
     }
 
     /// Restarts the follower and waits, under load, until it reaches the index that the others had
