@@ -36,8 +36,11 @@ enum People {
             "reopen-window",
             to: "\(Timing.reopenWindowMilliseconds / 1_000)s"
         )
-        // A few requesters stand for many.
-        try await admin.cluster.setSetting("requester-budget", to: "1000000")
+        // A few users stand for many. A caller that waits for its rate limit would also count as
+        // a shard without service.
+        for limit in ["requester-budget", "staff-rate"] {
+            try await admin.cluster.setSetting(limit, to: "1000000")
+        }
         // A named plan has no timers, and measures the cluster without the nightly job.
         if cluster.options.namedPlan == nil {
             try await admin.cluster.setSetting("archive-time", to: "every 5s")
