@@ -23,8 +23,15 @@ install_engine() {
     if [ -d /run/systemd/system ]; then systemctl disable --now caddy; fi
 }
 
-# Without systemd, podman's default cgroup manager and event log don't work.
 configure_podman() {
+    # Debian 12's podman may change its bridge's MAC address when a container starts or ends. Unless the kernel announces that,
+    # the other containers lose their gateway, and with it DNS. The setting stays until a reboot, since another test may rely on it.
+    local announce=/proc/sys/net/ipv4/conf/all/arp_notify
+    if command -v podman >/dev/null && [ -w $announce ] && [ "$(<$announce)" = 0 ]; then
+        echo "setting net.ipv4.conf.all.arp_notify to 1, as Deploy/Guide/operations/running.md says"
+        echo 1 >$announce
+    fi
+    # Without systemd, podman's default cgroup manager and event log don't work.
     if [ -d /run/systemd/system ] || [ -n "${CONTAINERS_CONF:-}" ]; then return; fi
     mkdir -p "$own_tools"
     cat >"$own_tools/containers.conf" <<'CONF'
@@ -36,16 +43,6 @@ events_logger="file"
 default_ulimits=["nofile=20000:20000","nproc=1000:1000"]
 CONF
     export CONTAINERS_CONF=$own_tools/containers.conf
-}
-
-# Debian 12's podman may change its bridge's MAC address when a container starts or ends. Unless the kernel announces that,
-# the other containers lose their gateway, and with it DNS. The setting stays until a reboot, since another test may rely on it.
-announce_bridge_changes() {
-    local setting=/proc/sys/net/ipv4/conf/all/arp_notify
-    if [ -w $setting ] && [ "$(<$setting)" = 0 ]; then
-        echo "setting net.ipv4.conf.all.arp_notify to 1, as Deploy/Guide/operations/running.md says"
-        echo 1 >$setting
-    fi
 }
 
 works() { command -v "$1" >/dev/null && "$1" info >/dev/null 2>&1; }
@@ -69,7 +66,6 @@ find_engine() {
     fi
     command -v podman-compose >/dev/null || skip "podman is here without podman-compose (try --install)"
     compose_command=(podman-compose)
-    announce_bridge_changes
 }
 
 has_image() { $engine image inspect "$1" >/dev/null 2>&1; }
