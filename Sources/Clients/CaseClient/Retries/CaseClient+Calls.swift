@@ -119,17 +119,16 @@ extension CaseClient {
                 }
             }
             guard state.mayRetry(after: failure) else { throw state.verdict(failure) }
-            state.hasLostLeader = true
-            nodes.moveOn(from: node)
+            // A node that asks the caller to slow down is healthy, and the next one may not be.
+            if failure.kind != .rateLimited {
+                state.hasLostLeader = true
+                nodes.moveOn(from: node)
+            }
             let pause = pause(afterAttempt: state.attempts, advised: failure.retryAfter)
             guard NIODeadline.now() + TimeAmount(pause) < state.ends else {
                 throw state.verdict(failure)
             }
-            do {
-                try await Task.sleep(for: pause)
-            } catch {
-                throw state.verdict(.cancelled)
-            }
+            do { try await Task.sleep(for: pause) } catch { throw state.verdict(.cancelled) }
         }
     }
 

@@ -150,6 +150,22 @@ import Testing
         }
     }
 
+    @Test func aRateLimitedCallWaitsForTheSameNode() async throws {
+        let detail = ErrorDetail.with { ($0.kind, $0.retryAfterMs) = ("rate-limited", 1) }
+        let script = [
+            try ScriptedServer.Answer.failure(.resourceExhausted, detail),
+            try .reply(Self.receipt()),
+        ]
+        try await ScriptedServer.with(script) { first in
+            try await ScriptedServer.with([try .reply(Self.receipt())]) { second in
+                try await withClient(testConfiguration([first.endpoint, second.endpoint])) {
+                    _ = try await $0.cases.execute(.resume, on: Self.caseID)
+                }
+                #expect(first.received.count == 2 && second.received.isEmpty)
+            }
+        }
+    }
+
     /// A read that is cut off starts again from nothing, so a long one would never end.
     @Test func aReportOutlastsTheTimeoutsOfOrdinaryCalls() async throws {
         try await ScriptedServer.with([.message([])]) { server in
