@@ -93,10 +93,15 @@ struct S3Options: ParsableArguments {
     static let credentialsHelp =
         "S3 takes AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN; without them, each node uses its own role."
 
-    @Option(help: "The S3 server's URL. Default: as before, or AWS_ENDPOINT_URL, else Amazon's.")
+    @Option(
+        help:
+            "The S3 server's URL. Default: as before for the same folder, or AWS_ENDPOINT_URL, else Amazon's."
+    )
     var endpoint: String?
-    @Option(help: "The S3 region. Default: as before, or AWS_REGION, else us-east-1.") var region:
-        String?
+    @Option(
+        help:
+            "The S3 region. Default: as before for the same folder, or AWS_REGION, else us-east-1."
+    ) var region: String?
 
     /// For the location of the `present` target, options that are left out keep their values.
     func access(
