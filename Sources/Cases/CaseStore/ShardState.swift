@@ -65,6 +65,9 @@ package struct ShardState: Hashable, Sendable {
     /// Returns the number of cases with the given status.
     package func count(_ status: CaseStatus) -> UInt64 { counts[Int(status.rawValue)] }
 
+    /// The number of cases, without those in the Trash and erased ones.
+    package var undeletedCount: UInt64 { counts.reduce(0, +) - count(.deleted) }
+
     /// Returns the number of the next case in `shard`.
     func nextNumber(in shard: ShardID) -> CaseNumber {
         // A command without the count must not trap, so assume the least that is possible.

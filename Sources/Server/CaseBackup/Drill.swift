@@ -99,12 +99,12 @@ package struct Drill: Sendable {
             }
         } while last != nil
         try objects.run(on: store, of: shard, files)
-        let expected = store.state.counts.reduce(0, +)
+        let (expected, undeleted) = (store.state.counts.reduce(0, +), store.state.undeletedCount)
         try store.close()
         guard count == expected else {
             throw BackupError("shard \(shard) has \(count) of its \(expected) cases")
         }
-        return count
+        return undeleted
     }
 
     /// Checks that a Raft group's backed-up snapshots and their data blocks are readable. Returns

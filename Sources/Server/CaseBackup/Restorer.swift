@@ -90,7 +90,7 @@ package struct Restorer: Sendable {
                         group: group
                     )
                 }
-                throw BackupError("the backup has no copy of \(group) from before \(time)\(extent)")
+                throw BackupError("the backup begins after \(time)\(extent)")
             }
             return plan
         }

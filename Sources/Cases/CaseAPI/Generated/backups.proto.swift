@@ -149,7 +149,7 @@ public struct BackupDrill: Hashable, Sendable, ProtoMessage {
     public var finishedAt: Timestamp
     /// The number of shards that are restored and verified.
     public var shards: UInt32
-    /// The number of cases whose audit chain is intact.
+    /// The number of cases whose audit chain is intact. Deleted ones are checked too, but not counted.
     public var cases: UInt64
     /// The reason why the test restore failed. Null unless it failed.
     public var error: String

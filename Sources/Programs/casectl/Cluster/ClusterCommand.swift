@@ -172,6 +172,7 @@ extension StatusResponse {
             // Leave these columns empty if the responding node has no replica of the group. Only
             // members know the values.
             let own: (UInt64) -> String = { group.held ? "\($0)" : "" }
+            let cases = zip(CaseStatus.allCases, group.casesByStatus).filter { $0.0 != .deleted }
             replicas.add(
                 group.group == 0 ? "system" : "shard \(group.group - 1)",
                 group.leader == 0 ? "unknown" : "\(group.leader)",
@@ -182,7 +183,7 @@ extension StatusResponse {
                 own(group.checkpointIndex),
                 Self.list(group.voters),
                 Self.list(group.learners),
-                group.group == 0 ? "" : own(group.casesByStatus.reduce(0, &+)),
+                group.group == 0 ? "" : own(cases.map(\.1).reduce(0, &+)),
                 Times.text(group.nextDueAtMs)
             )
         }
