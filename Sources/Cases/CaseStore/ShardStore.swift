@@ -281,6 +281,23 @@ package final class ShardStore: Sendable {
         }
     }
 
+    /// Runs `body` on the writer, as an entry of its own that no log has. So only a restore may use
+    /// it, whose log begins after it. No transaction may be open.
+    func amend<Value>(_ body: (ShardWriter) throws(StoreError) -> Value) throws(StoreError) -> Value
+    {
+        let entry = LogEntry(term: appliedTerm, index: appliedIndex.next, payload: [])
+        let value = try file.extend {
+            writer.undo()
+        } _: { _ throws(StoreError) in
+            try writer.use { open throws(StoreError) in
+                _ = try open.apply([entry])
+                return try body(open)
+            }
+        }
+        try commit()
+        return value
+    }
+
     /// SHA-256 over all rows, to compare replicas at the same applied index. Reads everything.
     package func replicaChecksum() throws(StoreError) -> SHA256Digest {
         try file.read(ageMax: file.configuration.snapshotAgeMax) { db throws(StoreError) in

@@ -64,6 +64,11 @@ struct RestoreCommand: AsyncParsableCommand {
             "Repeat only the erasures in the backup's folder erased. This undoes those whose lists you have moved away."
     )
     var onlyListedErasures = false
+    @Flag(
+        help:
+            "Give each case its customer of the restored time. Use it if later changes of customers were the mistake; otherwise such a case is left with none."
+    )
+    var undoCustomerChanges = false
     @Flag(help: "Start empty shards for those whose copies in the backup are damaged.")
     var acceptMissingShards = false
     @Option(help: "json prints the report as one object.") var output = OutputFormat.text
@@ -136,7 +141,8 @@ struct RestoreCommand: AsyncParsableCommand {
             replaces: replace,
             trustsLists: onlyListedErasures,
             isReadOnly: readOnly,
-            acceptsMissingShards: acceptMissingShards
+            acceptsMissingShards: acceptMissingShards,
+            keepsCustomers: undoCustomerChanges
         )
         var lines = ["Restored \(report.cases) cases as they were at \(report.restoredTo)."]
         lines += report.shards.filter { $0.lastEntryAt == nil }.map {
@@ -163,6 +169,14 @@ struct RestoreCommand: AsyncParsableCommand {
             lines.append(
                 "Staff who later lost a role, a team, the admin permission, their address or their single sign-on link don't get it back: \(names)."
             )
+        }
+        if !report.limitedCustomers.isEmpty {
+            lines.append(
+                "Customers whose account later lost an address or a number don't get it back: \(RestoreReport.some(report.limitedCustomers))."
+            )
+        }
+        if !report.endedChats.isEmpty {
+            lines.append("Chats that ended later stay ended: \(report.endedChats.count).")
         }
         if !readOnly { lines += ["Missing: all changes since then."] + report.advice }
         try report.show(lines, as: output)
@@ -295,11 +309,14 @@ extension RestoreReport {
     /// The most names of one kind in the text. The JSON has all.
     private static let namesMax = 20
 
+    fileprivate static func some(_ names: [String]) -> String {
+        let more = names.count > namesMax ? " and \(names.count - namesMax) more" : ""
+        return names.prefix(namesMax).joined(separator: ", ") + more
+    }
+
     private var undoneNames: String {
         undoneChanges.sorted { $0.key < $1.key }.map { kind, names in
-            let more = names.count > Self.namesMax ? " and \(names.count - Self.namesMax) more" : ""
-            return
-                "\(kind.replacing("_", with: " ")) \(names.prefix(Self.namesMax).joined(separator: ", "))\(more)"
+            "\(kind.replacing("_", with: " ")) \(Self.some(names))"
         }.joined(separator: "; ")
     }
 
@@ -314,6 +331,9 @@ extension RestoreReport {
             pausedWebhooks.isEmpty
                 ? nil
                 : "Check the webhooks \(pausedWebhooks.joined(separator: ", ")): they are paused, because they or their users were removed or changed later.",
+            casesWithoutCustomer.isEmpty
+                ? nil
+                : "Set the customer of the cases \(Self.some(casesWithoutCustomer.map { "#\($0)" })). They later got another, so they have none now, and a note. If those changes were the mistake, restore again with --replace --undo-customer-changes.",
             undoneChanges.isEmpty
                 ? nil
                 : "Repeat the later changes that you still want, since they are undone: \(undoneNames).",

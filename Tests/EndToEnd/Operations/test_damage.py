@@ -46,7 +46,7 @@ def test_the_drill_names_each_object_and_a_restore_loses_one_attachment_at_most(
         for name in names:
             harm(cluster.work / "backup" / name)
         report = restore("--at", cut)
-        assert (report["cases"], report["erased_again"], report["removed_again"], len(report["damage"])) == (3, 1, 1, len(names)), report
+        assert (report["cases"], report["erased_again"], report["removed_again"], len(report["damage"])) == (2, 1, 1, len(names)), report
         start(cluster)
         cluster.refuses("found and repaired", "admin", "backup", "verify")
         problem = backup(cluster, "status")["drill"]["error"]
@@ -72,7 +72,7 @@ def test_the_drill_names_each_object_and_a_restore_loses_one_attachment_at_most(
     assert "manifest is damaged" in backup(cluster, "status")["drill"]["error"]
     cluster.stop(1)
     report = restore("--at", cut, node=1)
-    assert (report["cases"], report["lost_attachments"]) == (3, [with_files])
+    assert (report["cases"], report["lost_attachments"]) == (2, [with_files])
     start(cluster)
     until("a new admin token", (cluster.work / "data-1/admin.token").exists)
     cluster.token_file("sara").unlink()

@@ -217,7 +217,7 @@ def test_a_named_second_is_restored_after_all_disks_are_lost(place, post, cluste
     cluster.refuses("another cluster", "admin", "backup", "create", place, "--key-file", "backup.key")
     assert cluster.ctl("admin", "backup", "create", place + "-new")[0]["encrypted"] == place.startswith("s3:")
     drill = cluster.ctl("admin", "backup", "verify")[0]
-    assert drill["drill"]["cases"] == len(found) + 3, drill
+    assert drill["drill"]["cases"] == len(found) + 2, drill
     print(f"no mail left before the opening; then 2 did, {held['waiting_emails']} were withheld, and the lost mail was read again")
 
 

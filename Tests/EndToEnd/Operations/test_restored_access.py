@@ -8,9 +8,11 @@ import urllib.request
 import grpc
 import pytest
 from test_backup import backup, create, start
+from test_damage import await_backup
 
 from cluster import DESK, until
 from mailsystem import text
+from shop import jwt
 
 
 def call(cluster, method, token="", **fields):
@@ -83,6 +85,76 @@ def test_removed_staff_rights_keys_and_sessions_stay_gone(cluster, relay, protoc
     with pytest.raises(grpc.RpcError, match="UNAUTHENTICATED"):
         internal("Access", "OpenLink", secret=link)
     admin("agent restore rolf")
+    assert admin("agent invite rolf")[0]["not_sent_reason"] == "cluster_closed"
+
+
+def test_former_customers_and_visitors_stay_shut_out(cluster, relay):
+    def admin(words):
+        return cluster.ctl("admin", *words.split())
+
+    def case(*words):
+        return cluster.ctl("sara", "case", *words)[0]
+
+    def emailed(address):
+        """Returns a new case, and the token in the link of its email."""
+        id = case("create", "--text", "It is dark.", "--requester-email", address, "--requester-name", "Ann")["id"]
+        case("reply", id, "--text", "Change the fuse.")
+        mail = until("the email", lambda: [mail for _, mail in relay.mails if address in mail["To"]])[0]
+        return id, re.search(r"#(ccl_\S+)", text(mail))[1]
+
+    def chat():
+        key = secrets.token_hex(16)
+        receipt = call(cluster, "Visitors/Start", widget="shop", idempotency_key=key, text="Hello")
+        return receipt["id"], receipt["token"], key
+
+    def opens(id, token, *_):
+        return call(cluster, "Cases/Get", token, case_id=id) != 404
+
+    def restore(*options):
+        cluster.stop(1)
+        report = cluster.offline(1, "restore", "backup", "--replace", "--at", cut, *options)
+        start(cluster)
+        until("a new admin token", (cluster.work / "data-1/admin.token").exists)
+        cluster.token_file("sara").unlink()
+        cluster.issue("sara")
+        return report
+
+    start(cluster)
+    cluster.add("sara", "--role", "supervisor")
+    for words in ("widget add shop", "queue set default --address help@example.com", f"settings set email-relay {relay.url}",
+                  "settings set public-url https://desk.example", "requester add kim --email kim@example.org --email kim@example.net"):
+        admin(words)
+    key = admin("widget key shop")[0]["key"]
+    backup(cluster, "create", "backup")
+    kept, moved, ended, signed_in, live = emailed("kept@example.org"), emailed("ann@example.org"), chat(), chat(), chat()
+    cut = create(cluster)
+    case("update", moved[0], "--requester-email", "bo@example.org")
+    cluster.ctl("sara", "customer", "erase", "ann@example.org")
+    call(cluster, "Visitors/End", ended[1])
+    call(cluster, "Visitors/Resume", widget="shop", identity=jwt(key), guest_case=signed_in[0], guest_key=signed_in[2])
+    for id, *_ in (kept, live):
+        case("note", id, "--text", "Seen.")
+    admin("requester set kim --email kim@example.org")
+    everybody = (kept, live, moved, ended, signed_in)
+    assert [opens(*held) for held in everybody] == [True, True, False, False, False]
+    numbers = [case("show", id)["number"] for id, *_ in everybody]
+    await_backup(cluster, create(cluster))
+
+    report = restore()
+    assert (report["cases_without_customer"], report["ended_chats"], report["limited_customers"]) == ([numbers[2]], sorted(numbers[3:]), ["kim"])
+    assert [opens(*held) for held in everybody] == [True, True, False, False, False]
+    assert not call(cluster, "Visitors/Resume", widget="shop", guest_case=ended[0], guest_key=ended[2])["token"]
+    assert "example.org" not in str(case("show", moved[0]))
+    assert "The later customer was bo@example.org" in str(cluster.ctl("sara", "case", "history", moved[0]))
+    case("update", moved[0], "--requester-email", "bo@example.org")
+    case("reply", moved[0], "--text", "This is for Bo.")
+    admin("cluster open")
+    mail = until("Bo's email", lambda: [mail for _, mail in relay.mails if "for Bo" in text(mail)])[0]
+    assert "bo@example.org" in mail["To"] and "fuse" not in text(mail) and not opens(*moved)
+    case("verify", moved[0])
+
+    assert restore("--undo-customer-changes")["cases_without_customer"] == []
+    assert [opens(*held) for held in everybody] == [True, True, True, False, False]
 
 
 def test_lost_teams_and_roles_stay_gone_and_undone_changes_are_named(cluster):

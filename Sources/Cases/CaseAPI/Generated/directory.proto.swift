@@ -99,6 +99,8 @@ public enum NotSentReason: UInt8, ProtoEnumeration {
     case noPublicURL = 3
     /// The mail server could not be reached, or refused the email.
     case sendingFailed = 4
+    /// The cluster was restored, and sends nothing until an admin opens it.
+    case clusterClosed = 5
 
     public var label: String {
         switch self {
@@ -106,6 +108,7 @@ public enum NotSentReason: UInt8, ProtoEnumeration {
         case .noMailbox: "no-mailbox"
         case .noPublicURL: "no-public-url"
         case .sendingFailed: "sending-failed"
+        case .clusterClosed: "cluster-closed"
         }
     }
 }

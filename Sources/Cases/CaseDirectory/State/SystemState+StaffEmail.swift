@@ -19,8 +19,7 @@ extension SystemState {
         let hasServer = !settings.emailRelay.isEmpty || mailboxTable.count > 0
         guard hasServer, mailSender(for: settings.defaultQueue) != nil else { return .noMailbox }
         guard !settings.publicURL.isEmpty else { return .noPublicURL }
-        // A restored cluster sends nothing until an admin opens it.
-        return isClosed ? .sendingFailed : nil
+        return isClosed ? .clusterClosed : nil
     }
 
     /// Names the queue or mailbox that receives email to `address`, such as "queue sales". Nil if

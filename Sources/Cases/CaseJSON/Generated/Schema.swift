@@ -27,7 +27,7 @@ enum ProblemKind 1 mailbox 2 relay 3 backup 4 disk 5 certificate 6 node_down 7 q
 enum Presence 1 available 2 away 3 offline
 enum FieldKind 1 text 2 number 3 choice 4 date
 enum UnassignedReason 1 no_agents 2 skills 3 unavailable 4 full 5 offers 6 declined 7 kept_for_chat 8 unaccepted 9 chats_only
-enum NotSentReason 1 no_email 2 no_mailbox 3 no_public_url 4 sending_failed
+enum NotSentReason 1 no_email 2 no_mailbox 3 no_public_url 4 sending_failed 5 cluster_closed
 enum TokenKind 1 access 2 node 3 sign_in 4 session
 enum SingleSignOnRefusal 1 expired 2 unavailable 3 denied 4 invalid_answer 5 unverified_email 6 not_invited 7 other_account
 enum TriggerWhen 1 created 2 customer_replied 3 agent_replied 4 updated 5 rated 6 overdue 7 time_in_status

@@ -26,6 +26,19 @@ extension ShardReader {
         )
     }
 
+    /// Returns who can open each case that was changed from `time` on, unless it is erased.
+    package func customerAccess(
+        ofCasesChangedSince time: Timestamp
+    ) throws(StoreError) -> [(caseID: CaseID, access: CustomerAccess)] {
+        let condition = "updated_at >= ?1 AND +requester != ''"
+        let select =
+            "SELECT record FROM cases WHERE \(condition) UNION ALL SELECT record FROM archived WHERE \(condition)"
+        return try sql.all(select, time) {
+            let record = try $0.value(0, as: CaseRecord.self)
+            return (record.id, CustomerAccess(record))
+        }
+    }
+
     /// Returns the digests of the contacts that were claimed from `time` on, each with its case.
     package func claims(
         since time: Timestamp

@@ -1,7 +1,50 @@
 import CaseModel
+import Primitives
 import ReplicaStore
 
+// A restored shard takes over these facts from after the restored time.
 extension ShardStore {
+    /// Applies `CaseMachine.limit` to each case that the shard has.
+    /// - Parameters:
+    ///   - later: The people who could open the cases in the backup's latest state.
+    ///   - keepsCustomers: Ends only chats.
+    ///   - note: Returns the note for a case that loses its customer.
+    ///   - salt: Returns `CaseLimits.saltBytes` secret bytes for a case's change.
+    /// - Returns: The numbers of the cases that have lost their customer, and of those whose chat alone has ended.
+    /// - Throws: the same errors as `apply`.
+    package func limit(
+        by later: [(caseID: CaseID, access: CustomerAccess)],
+        keepsCustomers: Bool,
+        note: (CustomerAccess) -> String,
+        salt: () -> [UInt8]
+    ) throws(StoreError) -> (withoutCustomer: [CaseNumber], endedChats: [CaseNumber]) {
+        try amend { writer throws(StoreError) in
+            var (withoutCustomer, endedChats, feed) = ([CaseNumber](), [CaseNumber](), [FeedItem]())
+            for (id, var access) in later {
+                guard let stored = try writer.load(id) else { continue }
+                if keepsCustomers { access.customer = stored.record.requester.identity }
+                guard
+                    let (step, command) = CaseMachine.limit(
+                        stored.record,
+                        by: access,
+                        note: note(access),
+                        as: UserID(StoreLimits.systemName),
+                        salt: salt(),
+                        at: writer.memory.state.shardTime,
+                        facts: ShardContext(service: writer.memory.state.service)
+                    )
+                else { continue }
+                try writer.write(step, command, over: stored, &feed)
+                if step.names.former == nil {
+                    endedChats.append(step.record.number)
+                } else {
+                    withoutCustomer.append(step.record.number)
+                }
+            }
+            return (withoutCustomer, endedChats)
+        }
+    }
+
     /// Records the objects to which a restored shard's files moved after the restored time. The next
     /// move then reuses them, and an erasure deletes them. Objects of other files are ignored.
     package func adopt(_ objects: [StoredObject]) throws(StoreError) {

@@ -45,6 +45,7 @@ struct InvitationNotice {
         case .noEmail: t("No email was sent, because \(name) has no email address.")
         case .noMailbox: t("No email was sent, because no mailbox is connected yet.")
         case .noPublicURL: t("No email was sent, because the public URL is not set yet.")
+        case .clusterClosed: t("No email was sent, because the restored cluster is not open yet.")
         case .sendingFailed: t("No email was sent, because the mail server did not accept it.")
         }
     }

@@ -53,6 +53,7 @@ struct InviteCommand: SessionCommand {
         case .noEmail: "\(name) has no email address (casectl agent set \(name) --email ADDRESS)"
         case .noMailbox: "no mailbox is connected (casectl mailbox --help)"
         case .noPublicURL: "the setting public-url is empty"
+        case .clusterClosed: "the restored cluster is not open yet (casectl cluster open)"
         case .sendingFailed: "the mail server did not accept it"
         }
     }

@@ -14,6 +14,8 @@ struct LaterChanges {
     private var isDirectoryLost = false
     /// The contacts that came later, by the shard of their key.
     private(set) var claims: [GroupID: [(digest: [UInt8], caseID: CaseID)]] = [:]
+    /// The people who could open the cases that were changed later, by shard.
+    private(set) var access: [GroupID: [(caseID: CaseID, access: CustomerAccess)]] = [:]
     /// The erasures of the backup's lists, and those that the latest state shows.
     private(set) var erasures = ErasedCases()
     /// The objects in the bucket that the latest state names.
@@ -60,6 +62,9 @@ struct LaterChanges {
                 claims[group] = try store.read { reader throws(StoreError) in
                     try reader.claims(since: restorer.time)
                 }
+                access[group] = try store.read { reader throws(StoreError) in
+                    try reader.customerAccess(ofCasesChangedSince: restorer.time)
+                }
                 objects[group] = try store.read { reader throws(StoreError) in
                     var (all, page) = ([StoredObject](), try reader.objects(after: []))
                     while let last = page.last {
@@ -78,7 +83,7 @@ struct LaterChanges {
                 )
             }
             damage.append(
-                "\(found). So an email that is read again may lack its old ID, or bring an erased case back"
+                "\(found). So an email that is read again may lack its old ID, or bring an erased case back. And a customer or visitor who later lost access to a case may have it again"
             )
         }
     }
@@ -115,7 +120,7 @@ struct LaterChanges {
     }
 
     /// Returns the commands that retire the keys, and end the chats, that were retired and ended
-    /// later. A customer also loses the addresses that were taken from their account.
+    /// later.
     func retirements(in restored: SystemState) -> [SystemCommand] {
         let later = directory ?? restored
         let key =
@@ -141,12 +146,14 @@ struct LaterChanges {
         {
             commands += [.requireSingleSignOn(false, session: ""), .removeIdentityProvider]
         }
-        for entry in restored.users where entry.role == .requester {
-            guard let newest = later.user(entry.id) else { continue }
-            let limited = entry.limited(by: newest)
-            if limited != entry { commands.append(.putUser(limited)) }
-        }
         return commands
+    }
+
+    /// Returns the new entries of the customers whose account later lost an address or a number.
+    func limitedCustomers(in restored: SystemState) -> [UserRecord] {
+        restored.users.filter { $0.role == .requester }.compactMap { entry in
+            directory?.user(entry.id).map(entry.limited).flatMap { $0 == entry ? nil : $0 }
+        }
     }
 
     /// Returns the staff and programs that were removed later, and the new entries of those that

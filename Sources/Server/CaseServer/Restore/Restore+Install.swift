@@ -21,6 +21,8 @@ extension Restore {
         var isReadOnly = false
         var keepsTokens = false
         var acceptsMissingShards = false
+        /// Gives a case its customer of the restored time, even if it later got another.
+        var keepsCustomers = false
         /// The shards that were restored without their damaged attachments.
         var lackingFiles: Set<GroupID> = []
         var later = LaterChanges()
@@ -66,8 +68,10 @@ extension Restore {
         let paused = outcome.later.webhooksToPause(in: system.state)
         let undone = outcome.later.undoneChanges(in: system.state)
         let retired = outcome.later.retirements(in: system.state)
+        let customers = outcome.later.limitedCustomers(in: system.state)
         let repeated =
-            removals + revocations + retired + paused.map { SystemCommand.put($0) }
+            removals + revocations + retired + customers.map { SystemCommand.putUser($0) }
+            + paused.map { SystemCommand.put($0) }
         // A read-only copy shows the staff as they were. It lets none of them sign in.
         let staff = (outcome.isReadOnly ? LaterChanges() : outcome.later).staffChanges(
             in: system.state
@@ -116,7 +120,7 @@ extension Restore {
             shards: shards.map {
                 .init(
                     shard: $0.target.shard.rawValue,
-                    cases: $0.state.counts.reduce(0, +),
+                    cases: $0.state.undeletedCount,
                     lastEntryAt: $0.isMissing ? nil : "\($0.state.shardTime)"
                 )
             },
@@ -124,6 +128,9 @@ extension Restore {
             removedAgain: removals.count,
             removedStaff: staff.removed.map(\.rawValue),
             limitedStaff: staff.limited.map(\.name),
+            limitedCustomers: customers.map(\.name),
+            casesWithoutCustomer: shards.flatMap(\.withoutCustomer).map(\.rawValue).sorted(),
+            endedChats: shards.flatMap(\.endedChats).map(\.rawValue).sorted(),
             pausedWebhooks: paused.map(\.name),
             undoneChanges: undone,
             damage: outcome.damage,
@@ -188,16 +195,25 @@ extension Restore {
         return CaseNumber(rawValue: highest.rawValue + Self.numbersSkipped)
     }
 
+    private struct PreparedShard {
+        let target: ShardTarget
+        let state: ShardState
+        let erased: [CaseID]
+        /// The cases that have lost an attachment.
+        let lacking: [CaseID]
+        let withoutCustomer: [CaseNumber]
+        let endedChats: [CaseNumber]
+        let isMissing: Bool
+    }
+
     /// Sets a restored shard's new voters. Erasures and redactions from after the restore point are
-    /// repeated.
+    /// repeated, and customers lose the access that they lost later.
     private func prepare(
         _ target: ShardTarget,
         _ outcome: Outcome,
         _ system: SystemState,
         skipping skipped: CaseNumber
-    ) throws -> (
-        target: ShardTarget, state: ShardState, erased: [CaseID], lacking: [CaseID], isMissing: Bool
-    ) {
+    ) throws -> PreparedShard {
         let store = try ShardStore(
             at: directory.location(of: GroupID(shard: target.shard), in: storePath),
             shard: target.shard,
@@ -258,12 +274,28 @@ extension Restore {
             default: throw refusal
             }
         }
+        // This comes after the redactions, which name entries by their later numbers. A read-only
+        // copy shows the customers as they were.
+        let limited = try store.limit(
+            by: outcome.isReadOnly ? [] : outcome.later.access[group] ?? [],
+            keepsCustomers: outcome.keepsCustomers,
+            note: { RestoreNotes.changedCustomer(to: $0.contact, system) },
+            salt: { ServiceContext.randomBytes(CaseLimits.saltBytes) }
+        )
         try store.adopt(outcome.later.objects[group] ?? [])
         try store.close(
             lastNight: system.lastArchiveRun?.number ?? 0,
             directoryVersion: system.directoryVersion
         )
-        return (target, store.state, erased, notes.map(\.caseID), before.appliedIndex == .zero)
+        return PreparedShard(
+            target: target,
+            state: store.state,
+            erased: erased,
+            lacking: notes.map(\.caseID),
+            withoutCustomer: limited.withoutCustomer,
+            endedChats: limited.endedChats,
+            isMissing: before.appliedIndex == .zero
+        )
     }
 
     /// Returns the command that erases or redacts. The command contains no personal data, so the

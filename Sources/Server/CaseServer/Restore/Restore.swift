@@ -52,7 +52,8 @@ package struct Restore: Sendable {
         replaces: Bool,
         trustsLists: Bool,
         isReadOnly: Bool,
-        acceptsMissingShards: Bool
+        acceptsMissingShards: Bool,
+        keepsCustomers: Bool
     ) throws -> RestoreReport {
         guard replaces || !directory.hasData else {
             throw ConfigurationError(
@@ -83,7 +84,8 @@ package struct Restore: Sendable {
             var outcome = Outcome(
                 cut: restorer.time,
                 isReadOnly: isReadOnly,
-                acceptsMissingShards: acceptsMissingShards
+                acceptsMissingShards: acceptsMissingShards,
+                keepsCustomers: keepsCustomers
             )
             outcome.lackingFiles = Set(fallbacks.filter { $0.value == .withoutLostFiles }.keys)
             let shards = restorer.groups.filter { $0 != .system && fallbacks[$0] != .noCopy }
@@ -274,6 +276,7 @@ package struct Restore: Sendable {
 package struct RestoreReport: Encodable {
     package struct Shard: Encodable {
         package let shard: UInt16
+        /// The number of cases, without those in the Trash and erased ones.
         package let cases: UInt64
         /// The time of the shard's last log entry. Nil if this node had no replica of the shard.
         package let lastEntryAt: String?
@@ -294,6 +297,13 @@ package struct RestoreReport: Encodable {
     /// The names of those that lost a role, the admin permission or their address, as they had
     /// later.
     package let limitedStaff: [String]
+    /// The names of the customers' accounts that lost an address or a number, as they had later.
+    package let limitedCustomers: [String]
+    /// The numbers of the cases that later got another customer, and have none now.
+    package let casesWithoutCustomer: [UInt64]
+    /// The numbers of the other cases whose chat the restore has ended, because its visitor later
+    /// lost access.
+    package let endedChats: [UInt64]
     /// The webhooks that the restore has paused, because they were removed or changed later.
     package let pausedWebhooks: [String]
     /// The names of the settings, queues, articles and so on whose later changes are undone, by kind,

@@ -34,6 +34,15 @@ package enum RestoreNotes {
         return .onCase(command, scope)
     }
 
+    /// Returns the note of a case that later got the customer with this address or number.
+    package static func changedCustomer(to contact: String, _ state: SystemState) -> String {
+        let t = state.language(preferring: nil)
+        let warning = t(
+            "This case was restored from a backup. Its customer was changed after the restored time, and either one may be wrong. So it has no customer now: set one before you reply."
+        )
+        return contact.isEmpty ? warning : warning + " " + t("The later customer was \(contact).")
+    }
+
     static func readAgain(
         _ id: CaseID,
         _ status: CaseStatus?,
