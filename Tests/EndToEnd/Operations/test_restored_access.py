@@ -10,15 +10,16 @@ import pytest
 from test_backup import backup, create, start
 from test_damage import await_backup
 
-from cluster import DESK, until
+from cluster import CASENODE, DESK, until
+from crm import Api
 from mailsystem import text
 from shop import jwt
 
 
-def call(cluster, method, token="", **fields):
+def call(cluster, method, token="", node=1, **fields):
     """Returns the JSON of a call's response, or its HTTP status if it fails."""
     headers = {"Content-Type": "application/json"} | ({"Authorization": f"Bearer {token}"} if token else {})
-    request = urllib.request.Request(f"http://{cluster.address(1, DESK)}/casecluster.v1.{method}", json.dumps(fields).encode(), headers)
+    request = urllib.request.Request(f"http://{cluster.address(node, DESK)}/casecluster.v1.{method}", json.dumps(fields).encode(), headers)
     try:
         with urllib.request.urlopen(request, timeout=30) as response:
             return json.load(response)
@@ -107,6 +108,11 @@ def test_former_customers_and_visitors_stay_shut_out(cluster, relay):
         receipt = call(cluster, "Visitors/Start", widget="shop", idempotency_key=key, text="Hello")
         return receipt["id"], receipt["token"], key
 
+    def imported(address, updated_at):
+        """Returns the case, whose times are years before the backup."""
+        fields = {"status": "open", "assignee": "sara", "created_at": "2020-01-01T00:00:00Z", "updated_at": updated_at, "title": "Old"}
+        return Api(cluster, "sara")("Imports/PutCase", source="old", id="1", requester={"email": address}, **fields)["id"]
+
     def opens(id, token, *_):
         return call(cluster, "Cases/Get", token, case_id=id) != 404
 
@@ -120,14 +126,19 @@ def test_former_customers_and_visitors_stay_shut_out(cluster, relay):
         return report
 
     start(cluster)
-    cluster.add("sara", "--role", "supervisor")
+    cluster.add("sara", "--role", "supervisor", "--admin")
+    Api(cluster, "sara")("Imports/Begin", source="old")
     for words in ("widget add shop", "queue set default --address help@example.com", f"settings set email-relay {relay.url}",
                   "settings set public-url https://desk.example", "requester add kim --email kim@example.org --email kim@example.net"):
         admin(words)
     key = admin("widget key shop")[0]["key"]
     backup(cluster, "create", "backup")
     kept, moved, ended, signed_in, live = emailed("kept@example.org"), emailed("ann@example.org"), chat(), chat(), chat()
+    case("reply", kept[0], "--text", "Cy knows more.", "--cc", "cy@example.org")
+    old = imported("eva@example.org", "2020-01-02T00:00:00Z")
     cut = create(cluster)
+    imported("ida@example.org", "2020-01-03T00:00:00Z")
+    case("reply", kept[0], "--text", "Between us.", "--remove-cc", "cy@example.org")
     case("update", moved[0], "--requester-email", "bo@example.org")
     cluster.ctl("sara", "customer", "erase", "ann@example.org")
     call(cluster, "Visitors/End", ended[1])
@@ -140,12 +151,20 @@ def test_former_customers_and_visitors_stay_shut_out(cluster, relay):
     numbers = [case("show", id)["number"] for id, *_ in everybody]
     await_backup(cluster, create(cluster))
 
+    cluster.start([2], program=[*CASENODE, "restore", "backup", "--read-only", "--at", cut])
+    assert cluster.ctl("data-2/reader", "case", "show", moved[0], nodes=[2])[0]["requester"]["email"] == "ann@example.org"
+    assert [call(cluster, "Cases/Get", token, node=2, case_id=id) for id, token, *_ in (moved, ended)] == [401, 401]
+    cluster.stop(2)
+
     report = restore()
-    assert (report["cases_without_customer"], report["ended_chats"], report["limited_customers"]) == ([numbers[2]], sorted(numbers[3:]), ["kim"])
+    assert case("show", kept[0])["cc"] == [] and "stay removed: cy@example.org" in str(cluster.ctl("sara", "case", "history", kept[0]))
+    assert (report["cases_without_customer"], report["ended_chats"], report["limited_customers"]) == (
+        sorted([numbers[2], case("show", old)["number"]]), sorted(numbers[3:]), ["kim"])
     assert [opens(*held) for held in everybody] == [True, True, False, False, False]
     assert not call(cluster, "Visitors/Resume", widget="shop", guest_case=ended[0], guest_key=ended[2])["token"]
     assert "example.org" not in str(case("show", moved[0]))
     assert "The later customer was bo@example.org" in str(cluster.ctl("sara", "case", "history", moved[0]))
+    cluster.refuses("unreachable", "sara", "case", "reply", moved[0], "--text", "To nobody.")
     case("update", moved[0], "--requester-email", "bo@example.org")
     case("reply", moved[0], "--text", "This is for Bo.")
     admin("cluster open")

@@ -125,7 +125,7 @@ extension CaseCommand {
 }
 
 extension String {
-    fileprivate func isSameAddress(as other: String) -> Bool {
+    func isSameAddress(as other: String) -> Bool {
         ContactURI.mail(self) == ContactURI.mail(other)
     }
 }

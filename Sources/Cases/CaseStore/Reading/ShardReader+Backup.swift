@@ -30,7 +30,8 @@ extension ShardReader {
     package func customerAccess(
         ofCasesChangedSince time: Timestamp
     ) throws(StoreError) -> [(caseID: CaseID, access: CustomerAccess)] {
-        let condition = "updated_at >= ?1 AND +requester != ''"
+        // An imported case keeps its source's times, so `updated_at` would miss its changes.
+        let condition = "id IN (SELECT case_id FROM changes WHERE at >= ?1) AND +requester != ''"
         let select =
             "SELECT record FROM cases WHERE \(condition) UNION ALL SELECT record FROM archived WHERE \(condition)"
         return try sql.all(select, time) {

@@ -7,38 +7,42 @@ extension ShardStore {
     /// Applies `CaseMachine.limit` to each case that the shard has.
     /// - Parameters:
     ///   - later: The people who could open the cases in the backup's latest state.
-    ///   - keepsCustomers: Ends only chats.
-    ///   - note: Returns the note for a case that loses its customer.
+    ///   - keepsCustomers: Leaves each case its customer.
+    ///   - note: Returns the text of the internal note.
     ///   - salt: Returns `CaseLimits.saltBytes` secret bytes for a case's change.
     /// - Returns: The numbers of the cases that have lost their customer, and of those whose chat alone has ended.
     /// - Throws: the same errors as `apply`.
     package func limit(
         by later: [(caseID: CaseID, access: CustomerAccess)],
         keepsCustomers: Bool,
-        note: (CustomerAccess) -> String,
+        note: (CustomerAccess.Loss) -> String,
         salt: () -> [UInt8]
     ) throws(StoreError) -> (withoutCustomer: [CaseNumber], endedChats: [CaseNumber]) {
         try amend { writer throws(StoreError) in
             var (withoutCustomer, endedChats, feed) = ([CaseNumber](), [CaseNumber](), [FeedItem]())
-            for (id, var access) in later {
+            for (id, access) in later {
                 guard let stored = try writer.load(id) else { continue }
-                if keepsCustomers { access.customer = stored.record.requester.identity }
-                guard
-                    let (step, command) = CaseMachine.limit(
-                        stored.record,
-                        by: access,
-                        note: note(access),
-                        as: UserID(StoreLimits.systemName),
-                        salt: salt(),
-                        at: writer.memory.state.shardTime,
-                        facts: ShardContext(service: writer.memory.state.service)
-                    )
-                else { continue }
+                let command = CaseCommand(
+                    actor: Actor(id: UserID(StoreLimits.systemName), role: .supervisor),
+                    target: id,
+                    action: .update(FieldUpdate()),
+                    salt: salt()
+                )
+                let step = CaseMachine.limit(
+                    stored.record,
+                    by: access,
+                    keepsCustomer: keepsCustomers,
+                    note: note,
+                    command,
+                    at: writer.memory.state.shardTime,
+                    facts: ShardContext(service: writer.memory.state.service)
+                )
+                guard let step else { continue }
                 try writer.write(step, command, over: stored, &feed)
-                if step.names.former == nil {
-                    endedChats.append(step.record.number)
-                } else {
+                if step.names.former != nil {
                     withoutCustomer.append(step.record.number)
+                } else if stored.record.isLiveChat, !step.record.isLiveChat {
+                    endedChats.append(step.record.number)
                 }
             }
             return (withoutCustomer, endedChats)

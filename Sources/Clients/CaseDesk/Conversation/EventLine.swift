@@ -170,7 +170,8 @@ struct EventLine {
         case "requester": return nil
         case "requester.verified": return t.markup("The customer verified \(new)")
         case "requester.signed_in": return t.markup("The visitor signed in on your site as \(new)")
-        case "chat.ended" where isAutomatic: return t.markup("Chat ended automatically")
+        case "chat.ended" where entry.role != .requester:
+            return t.markup("Chat ended automatically")
         case "chat.ended": return t.markup("The visitor ended the chat")
         case "has_unread_feedback": return t.markup("Marked as read by \(actor)")
         case "title": return t.markup("Subject changed to “\(new)” by \(actor)")

@@ -275,11 +275,11 @@ extension Restore {
             }
         }
         // This comes after the redactions, which name entries by their later numbers. A read-only
-        // copy shows the customers as they were.
+        // copy shows the customers as they were, and lets none of them in.
         let limited = try store.limit(
             by: outcome.isReadOnly ? [] : outcome.later.access[group] ?? [],
             keepsCustomers: outcome.keepsCustomers,
-            note: { RestoreNotes.changedCustomer(to: $0.contact, system) },
+            note: { RestoreNotes.text(of: $0, system) },
             salt: { ServiceContext.randomBytes(CaseLimits.saltBytes) }
         )
         try store.adopt(outcome.later.objects[group] ?? [])

@@ -34,13 +34,21 @@ package enum RestoreNotes {
         return .onCase(command, scope)
     }
 
-    /// Returns the note of a case that later got the customer with this address or number.
-    package static func changedCustomer(to contact: String, _ state: SystemState) -> String {
+    package static func text(of loss: CustomerAccess.Loss, _ state: SystemState) -> String {
         let t = state.language(preferring: nil)
-        let warning = t(
-            "This case was restored from a backup. Its customer was changed after the restored time, and either one may be wrong. So it has no customer now: set one before you reply."
-        )
-        return contact.isEmpty ? warning : warning + " " + t("The later customer was \(contact).")
+        switch loss {
+        case .customer(let contact):
+            let warning = t(
+                "This case was restored from a backup. Its customer was changed after the restored time, and either one may be wrong. So it has no customer now: set one before you reply."
+            )
+            return contact.isEmpty
+                ? warning : warning + " " + t("The later customer was \(contact).")
+        case .addresses(let addresses):
+            let list = addresses.joined(separator: ", ")
+            return t(
+                "This case was restored from a backup. These addresses were removed from it after the restored time, and stay removed: \(list)"
+            )
+        }
     }
 
     static func readAgain(

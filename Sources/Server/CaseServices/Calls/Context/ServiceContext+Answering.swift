@@ -27,6 +27,8 @@ extension ServiceContext {
             authorization: header,
             toSignIn: call.path == DirectoryMethods.signIn.path
         )
+        // A read-only copy has the customers' access of its time, which they may have lost since.
+        guard !isReadOnly || actor.role != .requester else { throw .unauthenticated }
         actor.origin = actor.isUnregistered ? callerNetwork(call) : call.peer.address
         return actor
     }

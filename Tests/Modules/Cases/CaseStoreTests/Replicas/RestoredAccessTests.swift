@@ -25,7 +25,7 @@ import Testing
         let limited = try restored.store.limit(
             by: latest.read { try $0.customerAccess(ofCasesChangedSince: noon) },
             keepsCustomers: keepsCustomers,
-            note: { "Later: \($0.contact)" },
+            note: { $0 == .customer(later: "lee@example.org") ? "Lee" : "\($0)" },
             salt: { Array(repeating: 1, count: CaseLimits.saltBytes) }
         )
         try restored.reopen()
@@ -51,24 +51,41 @@ import Testing
 
         let record = try restored.record(id)
         #expect(numbers == [record.number] && record.status == status)
-        #expect(record.requester == Requester(identity: .unverified("")))
+        #expect(record.requester == Requester(identity: record.requester.identity))
+        #expect(record.requester.identity.isAnonymous && !record.reachesCustomer)
         #expect(!CaseMachine.maySee(People.kim, record) && !CaseMachine.maySee(People.lee, record))
         #expect(record.schedule?.holdReason == (status == .open ? .newRecipient : nil))
         let events = try restored.read { try $0.entries(of: id, limit: 100, includeStaff: true) }
             .map(\.event)
-        #expect(events.contains(.noteAdded(text: "Later: lee@example.org", interaction: nil)))
+        #expect(events.contains(.noteAdded(text: "Lee", interaction: nil)))
         #expect(try restored.verifiedVersions(of: id) == Int(record.version))
+    }
+
+    @Test func addressesThatWereRemovedStayRemoved() throws {
+        func mark(_ name: String, _ kind: SenderKind) -> CaseAction {
+            .markSender(Sender(email: "\(name)@example.org", kind: kind))
+        }
+        let marks = [
+            mark("kept", .participant), mark("gone", .participant), mark("own", .customer),
+        ]
+        let (restored, id) = try shard(after: marks)
+        let later = [mark("gone", .other), mark("own", .other), mark("new", .participant)]
+        #expect(try limit(restored, by: shard(after: marks + later).0) == [])
+        let record = try restored.record(id)
+        #expect(record.cc == ["kept@example.org"] && record.senders.map(\.email) == record.cc)
+        #expect(CaseMachine.maySee(People.kim, record))
     }
 
     @Test func otherCasesStayAsTheyWere() throws {
         let toKim = CaseAction.update(FieldUpdate(requesterEmail: "kim@example.org"))
         let erasure = CaseAction.erase(reason: "asked for")
+        let copy = CaseAction.markSender(Sender(email: "bo@example.org", kind: .participant))
         let close = CaseAction.close(notes: "Done.")
         let rows: [(then: [CaseAction], later: [CaseAction], keepsCustomers: Bool)] = [
             ([], [.note("Seen.")], false),
             ([], [toLee, toKim], false),
             ([toLee], [toLee, close], false),
-            ([], [toLee], true),
+            ([copy], [copy, toLee], true),
             // The erasure may be undone on purpose, or repeated already.
             ([], [close, erasure], false),
             ([erasure], [toLee], false),
