@@ -28,8 +28,8 @@ package struct Matcher: Sendable {
     /// less than this. A floor on the score would not do: a word scores little in a long article,
     /// although it stands there.
     private static let strengthMin: Float = 0.006
-    /// Fewer articles than this answer fewer questions, so the minimum rises, up to three times.
-    private static let (manyArticles, scarcityMax): (Float, Float) = (20, 3)
+    /// Fewer articles than this answer fewer questions, so the minimum rises, up to five times.
+    private static let (manyArticles, scarcityMax): (Float, Float) = (20, 5)
 
     private let parts: [Part]
     /// The weight of a piece, by the number of articles that have it.

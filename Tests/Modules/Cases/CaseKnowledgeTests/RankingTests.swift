@@ -42,6 +42,24 @@ import Testing
     ])
     func smallTalkHidesNoQuestion(text: String) { #expect(rank(text).first == 0) }
 
+    @Test(arguments: [
+        ("Can I pay with PayPal?", false), ("Can I change my delivery address?", false),
+        ("Can I get a refund?", true), ("Where do I find the label?", true), ("box", true),
+    ])
+    func theOnlyArticleIsNotOfferedForAFewSharedLetters(text: String, isOffered: Bool) {
+        let only = ArticleText(
+            title: "Returning a lamp",
+            questions: ["Can I send it back?", "How do I return my order?"],
+            body: """
+                You can return a lamp within 30 days of delivery. Put it in its original box, print \
+                the return label from your order page, and leave the parcel at any post office. We \
+                refund the payment to your card within five working days.
+                """
+        )
+        let matches = Ranking(Question(text), by: Matcher([only]), limit: 3).matches
+        #expect(matches.isEmpty != isOffered)
+    }
+
     @Test func onlyArticlesInTheQuestionsLanguageAreOffered() {
         func rank(_ text: String, written: String? = nil, preferred: String? = nil) -> [Int] {
             let articles = [nil, "en", "sv", "en"]
