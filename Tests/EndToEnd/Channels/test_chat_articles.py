@@ -65,6 +65,14 @@ def test_a_visitor_reads_articles_gets_answers_and_reaches_a_person(node, browse
         expect(bob.frame.locator("#hand-over")).to_be_empty()
         assert sam.do("show", case)[0]["status"] == "closed"
 
+        # A later question that goes to people ends the offer.
+        dan = Visitor(browser).open(shop.address)
+        dan.say("How do I change the bulb, please?")
+        expect(button(dan, "That helped")).to_be_visible()
+        dan.say("My invoice is wrong")
+        expect(dan.frame.locator("#hand-over")).not_to_be_empty()
+        expect(dan.frame.locator("#quick button:visible")).to_have_count(0)
+
         # The button's own words must be understood in each language.
         eva = Visitor(browser)
         eva.page.goto(f"{shop.address}/sv")
@@ -75,7 +83,7 @@ def test_a_visitor_reads_articles_gets_answers_and_reaches_a_person(node, browse
         button(eva, "Prata med en människa").click()
         eva.see("Ingen är ledig just nu.", "#hand-over")
         expect(eva.frame.locator("#contact")).to_be_visible()
-        expect(eva.frame.locator("#quick button:visible")).to_have_text(["Det hjälpte"])
+        expect(eva.frame.locator("#quick button:visible")).to_have_count(0)
         case = sam.case("How do I change the bulb?")
         assert sam.do("show", case)[0]["status"] == "escalated"
         sam.do("assign-to-me", case)

@@ -45,7 +45,7 @@ export function showCards(now = shown) {
   find("#last-chance").hidden = !lacksAddress;
   for (const [card, isShown] of [
     [contact, address.required || lacksAddress && (wantsContact ?? asks)], [rating, may("rate")],
-    // A visitor who reads an article for minutes can still say that it helped, until a person replies.
+    // A visitor who reads an article for minutes can still say that it helped, until they write again or a person replies.
     [question, may("reject_solution") && !isWithAI], [helped, may("accept_solution") && hasOffer && !hasReply],
   ]) {
     const hides = !isShown || answered.has(card);

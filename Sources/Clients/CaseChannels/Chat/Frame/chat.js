@@ -304,7 +304,9 @@ export class Chat {
     document.body.classList.toggle("with-ai", isWithAI);
     document.body.classList.toggle("unstaffed", isSuspended || (isHandedOver && !isRinging));
     person.hidden = !isWithAI || last?.text === person.textContent;
-    showCards({ hasChat, state, isSigned: Boolean(this.identity), hasReply, isWithAI, hasOffer: lines.some(line => line.offered?.length) });
+    // An offer stands while the AI agent has the last word. A visitor who writes on, or asks for a person, has passed it by.
+    const hasOffer = Boolean(last?.isBuiltIn) && lines.some(line => line.offered?.length);
+    showCards({ hasChat, state, isSigned: Boolean(this.identity), hasReply, isWithAI, hasOffer });
     const waits = !texts.aiAgent && !state?.hasEnded && !lines.some(isReply);
     suggest(!hasChat && !lines.length ? box.value : waits ? lines.slice(0, 3).map(line => line.text).join("\n") : "");
   }
