@@ -32,6 +32,18 @@ import Testing
         }
     }
 
+    @Test func anUrgentCasesHeaderShowsItsDeadlineBesideTheAlert() async throws {
+        try await withOffice { office, node in
+            try await node.ctl("queue set support --sla-target 'first_response 10m'")
+            let eva = try await node.signIn("eva")
+            let id = try await office.open("Smoke from the lamp")
+            try await node.ctl("case update \(id) --priority urgent", as: office.eva)
+            try await eva.visit("/desk/mine/\(id)")
+            eva.see("First response by", in: "#deadline")
+            eva.see(1, of: "#deadline [aria-label='Supervisor alert: urgent']")
+        }
+    }
+
     @Test func aTransferCanBeTakenBack() async throws {
         try await withOffice { office, node in
             try await node.ctl("team add elsewhere")

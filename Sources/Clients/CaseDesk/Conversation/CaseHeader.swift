@@ -54,7 +54,8 @@ struct CaseHeader: Component {
     }
 }
 
-/// The most pressing of a case's alert, its SLA targets, its timer and the customer's wait.
+/// The most pressing of a case's alert, its SLA targets, its timer and the customer's wait. An alert
+/// takes a target's place only if it says that the case is overdue.
 struct CaseDeadline: Component {
     let session: Session
     let record: Case
@@ -67,13 +68,18 @@ struct CaseDeadline: Component {
         func line(_ cssClass: String, _ icon: Icon, _ text: HTML) -> HTML {
             #"<span class="\#(cssClass)">\#(icon.html()) \#(text)</span>"#
         }
+        let targets = record.status == .parked ? [] : SLADeadline.all(of: record)
+        let target = targets.min { $0.at < $1.at }.map {
+            line($0.cssClass(at: session.now), .clock, $0.text(t, at: session.now))
+        }
         if let alert = record.alerts.first {
-            return line("late", .warning, "\(t.alert(alert.reason))")
+            let words = t.alert(alert.reason)
+            let isOverdue = alert.reason == .responseOverdue || alert.reason == .resolutionOverdue
+            guard let target, !isOverdue else { return line("late", .warning, "\(words)") }
+            // The alert shrinks to its icon, as in the list, because a phone has no room for both.
+            return #"<span class="late">\#(Icon.warning.html(words))</span> \#(target)"#
         }
-        let target = SLADeadline.all(of: record).min { $0.at < $1.at }
-        if let target, record.status != .parked {
-            return line(target.cssClass(at: session.now), .clock, target.text(t, at: session.now))
-        }
+        if let target { return target }
         if record.replyTimedOut { return line("soon", .clock, "\(t("No reply came"))") }
         let waiting = record.waitingSinceMs.map {
             line("soft", .clock, RelativeTime.waiting(since: $0, t, session.now).html)
