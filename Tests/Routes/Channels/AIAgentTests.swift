@@ -135,6 +135,7 @@ private struct Turn: Equatable {
             try await ann.press("Yes, this solved it")
             check(try await centre.show(id)["status"], is: "closed")
             ann.see(fuse.title, in: "#log")
+            ann.see(no: "reply to this email", in: "#log")
             check(try await centre.ctl("assistant report")[0]["resolved"], is: 1)
 
             let followUp = try await centre.email(

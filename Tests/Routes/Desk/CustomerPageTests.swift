@@ -4,6 +4,28 @@ import TestTraits
 import Testing
 
 @Suite(.short) struct CustomerPageTests {
+    @Test func automaticEmailsAreNotShownOnTheCasesPage() async throws {
+        try await withOffice { office, node in
+            let outbox = try await office.openOutbox()
+            try await node.set("send-acknowledgement", to: "on")
+            try await node.set("remind-after", to: "1d")
+            let id = try await office.open("Dark hall")
+            try await outbox.email { $0.text.contains("to add something, reply to this email") }
+            try await node.ctl("case request-info \(id) 'Which lamp?'", as: office.eva)
+            try await outbox.email { $0.text.contains("Which lamp?") }
+            try await until("the question is delivered") { () -> Bool in
+                try await office.shown(id)["next_timer_at"] != .null
+            }
+            node.advance(by: .hours(25))
+            let reminder = try await outbox.email { $0.text.contains("Just reply to this email") }
+            let kim = Session(node)
+            try await kim.open(link: reminder.text.match(#"http\S+/case#\S+"#))
+            kim.see("Which lamp?", in: "#log")
+            kim.see(2, of: "#log > li")
+            kim.see(no: "reply to this email", in: "main")
+        }
+    }
+
     /// Mail scanners open links and run their scripts, so a choice in an email leads to a button.
     @Test func aLinkOpensItsCaseAtOnceAndChangesNothingUntilAButtonIsPressed() async throws {
         try await withOffice { office, node in

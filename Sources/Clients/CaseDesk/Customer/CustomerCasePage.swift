@@ -28,7 +28,7 @@ struct CustomerCasePage: Component {
         let subject = record.customerSubject(t)
         var messages = entries.filter {
             [.created, .reply].contains($0.kind) && !$0.text.isEmpty
-        }
+        }.compactMap(Self.withoutAutomaticEmail)
         let confirmation = choice.flatMap { self.confirmation(of: $0) }
         // A merged case has no updates to follow, and one would remove the notice of `hasPassedOn`.
         // A confirmation leads on to the whole page.
@@ -78,6 +78,18 @@ struct CustomerCasePage: Component {
     }
 
     // MARK: Messages
+
+    /// Leaves out an acknowledgement, a reminder or a trigger's email, because its words are meant for
+    /// a mailbox. The articles that an acknowledgement offers stay, since the page asks about them.
+    private static func withoutAutomaticEmail(_ entry: Entry) -> Entry? {
+        guard entry.kind == .reply, entry.author.type == .system, !entry.isImported else {
+            return entry
+        }
+        guard entry.articles?.offered.isEmpty == false else { return nil }
+        var offer = entry
+        offer.text = ""
+        return offer
+    }
 
     private func message(_ entry: Entry) -> HTML {
         guard entry.chat.isEmpty else {
