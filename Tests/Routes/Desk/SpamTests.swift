@@ -50,6 +50,51 @@ import Testing
         }
     }
 
+    @Test func anOutOfOfficeReplyToNoCaseBeginsInTheTrash() async throws {
+        try await withCentre { centre, node in
+            try await node.ctl("queue set default --sla-target 'first_response 1h'")
+            let thread = "In-Reply-To: <newsletter@example.com>"
+            var ids: [String] = []
+            for (subject, headers) in [
+                ("Away", ["Auto-Submitted: auto-replied (vacation)"]),
+                ("Away", ["X-Autoreply: yes", thread]),
+                ("Away", ["Precedence: auto_reply", thread]),
+                ("Automatic reply: News", ["Auto-Submitted: auto-generated", thread]),
+            ] {
+                let id = try await centre.email("Back soon.", subject: subject, headers: headers)
+                let expected: JSON = ["deleted", .null]
+                check(try await centre.show(id).pick("status", "response_due_at"), is: expected)
+                ids.append(id)
+            }
+            let trash = try await centre.ctl("case list --status deleted")
+            check(trash.texts("id").sorted(), is: ids.sorted())
+            // As suspended cases they would let a stranger use up the budget of chats and forms.
+            check(try await centre.show(ids[1])["spam"]["reason"], is: "automatic_reply")
+            let person = try await centre.email("Is it in stock?", headers: [thread])
+            check(try await centre.show(person)["status"], is: "new")
+
+            try await centre.ctl("case restore \(ids[0])")
+            check(try await centre.show(ids[0])["status"], is: "new")
+            check(try await centre.show(ids[0])["response_due_at"] != .null, "its SLA starts")
+            check(try await centre.history(ids[0]).text, has: "Back soon.")
+        }
+    }
+
+    @Test func aProgramsEmailThatIsNoReplyBecomesACase() async throws {
+        try await withCentre { centre, _ in
+            let generated = "Auto-Submitted: auto-generated"
+            for (subject, headers) in [
+                ("Disk full", [generated]), ("Disk full", ["Return-Path: <>"]),
+                ("Disk still full", [generated, "In-Reply-To: <alarm@kund.example>"]),
+                ("Out of office hours, who do I call?", [generated]),
+                ("Out of office", []),
+            ] {
+                let id = try await centre.email("Please look.", subject: subject, headers: headers)
+                check(try await centre.show(id)["status"], is: "new")
+            }
+        }
+    }
+
     @Test func aTriggerIsTestedSavedMovedAndApplied() async throws {
         try await withOffice { office, node in
             let sam = try await node.signIn("sam")

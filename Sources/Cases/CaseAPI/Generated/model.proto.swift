@@ -264,6 +264,8 @@ public enum SpamReason: UInt8, ProtoEnumeration {
     case suspended = 4
     /// The sender filled in the form's hidden field, as only a program does.
     case honeypot = 5
+    /// The email is an out-of-office reply or a read receipt, and belongs to no case.
+    case automaticReply = 6
 
     public var label: String {
         switch self {
@@ -272,6 +274,7 @@ public enum SpamReason: UInt8, ProtoEnumeration {
         case .marked: "marked"
         case .suspended: "suspended"
         case .honeypot: "honeypot"
+        case .automaticReply: "automatic-reply"
         }
     }
 }
@@ -780,8 +783,8 @@ public struct Visitor: Hashable, Sendable, ProtoMessage {
 public struct Spam: Hashable, Sendable, ProtoMessage {
     /// The reason.
     public var reason: SpamReason
-    /// The trigger's name, the blocked address, domain or number, the widget's name, or the name of
-    /// the person who marked the case. Null once the case is erased.
+    /// The trigger's name, the blocked address, domain or number, the widget's name, "email" for an
+    /// automatic reply, or the name of the person who marked the case. Null once the case is erased.
     public var source: String
 
     public init(

@@ -10,7 +10,7 @@ enum SLAMetric 1 first_response 2 next_response 3 resolution
 enum WorkStage 1 unassigned 2 to_answer 3 offered 4 to_follow_up 5 pending 6 parked 7 done
 enum CaseChannel 1 email 2 chat 3 phone 4 api 5 web_form
 enum LinkKind 1 follow_up_of 2 related_to 3 followed_up_by 4 merged_into 5 merged_from
-enum SpamReason 1 trigger 2 blocked_sender 3 marked 4 suspended 5 honeypot
+enum SpamReason 1 trigger 2 blocked_sender 3 marked 4 suspended 5 honeypot 6 automatic_reply
 enum HandOverReason 1 asked_for_person 2 urgent 3 legal 4 no_match 6 tried_twice 7 email_reply 8 no_reply 9 rejected 11 unavailable 12 taken_over 13 other 15 timeout 17 left
 enum SenderKind 1 other 2 customer 3 participant 4 automated
 enum HoldReason 1 cancelled 2 new_message 3 new_assignee 4 other_reply 5 new_recipient 6 case_ended 7 merged 8 author_removed 9 refused 10 mailbox_unread 11 restored

@@ -71,6 +71,7 @@ extension Language {
         case .blockedSender: self("Spam: \(spam.source) is blocked")
         case .marked: self("Marked as spam")
         case .suspended: self("Suspended for review")
+        case .automaticReply: self("Automatic reply that belongs to no case")
         case .honeypot: self("Spam: the form's hidden field was filled in")
         }
     }

@@ -85,6 +85,8 @@ package struct IncomingContact: Equatable, Sendable {
     var hasCardInRaw = false
     /// True if a mailing list or group has passed the email on.
     package var isThroughList = false
+    /// True if the email's headers say that a program sent it in response to another email.
+    package var isAutomaticResponse = false
     /// True for an email of the built-in samples. No parser sets it.
     package var isSample = false
 

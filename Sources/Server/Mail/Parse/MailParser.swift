@@ -195,6 +195,7 @@ package enum MailParser {
         }
         contact.hasCardInRaw = hasCardInRaw
         contact.isThroughList = AutomaticMail.isThroughList(headers)
+        contact.isAutomaticResponse = AutomaticMail.isResponse(headers, body: structure.root)
         assert(contact.externalKey.utf8.count <= IntakeLimits.keyBytesMax)
         assert(contact.text.utf8.count <= IntakeLimits.textBytesMax)
         return contact

@@ -69,6 +69,9 @@ extension IntakeJob {
         if answersOurEmail { chosen.insert(.notSpam) }
         let arrived = new
         var outcome = await context.runTriggers(on: &new, saying: contact.text, keeping: chosen)
+        if old == nil, new.spam == nil, isOutOfOffice {
+            new.spam = Spam(reason: .automaticReply, source: "email")
+        }
         if !isFollowUp, new.spam == nil {
             if acknowledgedAddress != nil, outcome.acknowledgement != .withheld {
                 let words = NewCase.question(titled: contact.topic, contact.text)
@@ -133,6 +136,13 @@ extension IntakeJob {
         guard contact.channel == .email else { return false }
         if contact.isOwnWord { return !answersTo.isEmpty && !believesFrom }
         return !(contact.isThroughList && believesFrom)
+    }
+
+    /// True for an out-of-office reply or the like, which asks for nothing. Exchange marks its own
+    /// as any program's email, so there the subject and a reference to another email decide.
+    private var isOutOfOffice: Bool {
+        contact.isAutomaticResponse
+            || contact.automatic == .autoReply && hasAutomaticSubject && !contact.references.isEmpty
     }
 
     /// True if the email names a Message-ID of ours with its signature, which only a recipient knows.

@@ -49,8 +49,9 @@ extension ServiceContext {
     ) async throws -> Receipt {
         var (unblocked, blocked) = ("", "")
         if let id = command.target, let record = try await query(ReadRecord(id), of: shard),
-            // No block put these two kinds there, and their address may be any blocked sender's.
-            let spam = record.spam, spam.reason != .suspended, spam.reason != .honeypot,
+            // No block put these kinds there, and their address may be any blocked sender's.
+            let spam = record.spam,
+            ![.suspended, .honeypot, .automaticReply].contains(spam.reason),
             case .success = CaseMachine.decide(record, command, at: clock.now()),
             case .unknown = try await query(ReadKey(scope, isClients: true), of: shard)
         {
