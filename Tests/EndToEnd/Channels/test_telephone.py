@@ -62,6 +62,7 @@ def test_a_call_rings_at_the_desk_opens_for_who_answers_and_leaves_a_voicemail(n
     expect(rings.locator(".ring")).to_be_visible()
     eva.see("Answered by Eva Lind")
     eva.see("To write to this caller", "#unreached")
+    assert page.locator(".unreached").bounding_box()["x"] > page.locator(".talk").bounding_box()["x"], "the notice has no margin"
     expect(page.locator("#log")).not_to_contain_text("Unknown sender")
     expect(page.locator("#customer a[href^='tel:']")).to_have_attribute("href", f"tel:{ANN}")
     pictures(eva, "call-answered")
