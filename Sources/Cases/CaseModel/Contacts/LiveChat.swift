@@ -83,6 +83,7 @@ extension CaseRecord {
         case .fieldChanged(FieldName.requesterSignedIn, _, _): chat.wasGuests = true
         case .fieldChanged(FieldName.chatEnded, _, _):
             (chat.isOver, chat.isEndedByVisitor) = (true, true)
+            if isRinging { nextTimerAt = nil }
         case .fieldChanged(FieldName.requesterEmail, _, _):
             if chat.hasUnseenReply, mailAddress != nil { chat.emailAt = chat.emailAt ?? at }
         default: break

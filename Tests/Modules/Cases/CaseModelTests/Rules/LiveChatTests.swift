@@ -229,6 +229,14 @@ import Testing
         #expect(!CaseMachine.maySee(ann, record) && record.status == .open && emailAt != nil)
     }
 
+    @Test mutating func anEndedChatStopsRinging() throws {
+        try begin()
+        try act(.assign(Fixture.freeAgent), by: Fixture.Who.system.actor)
+        #expect(record.isRinging)
+        try act(.endChat, by: visitor)
+        #expect(!record.isRinging && record.status == .assigned && record.ringsUntil == nil)
+    }
+
     @Test mutating func replyWithCcIsAnEmailAtOnce() throws {
         try begin()
         try reply { $0.copies = CopyChoice(added: ["ben@example.com"]) }
