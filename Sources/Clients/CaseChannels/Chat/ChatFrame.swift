@@ -64,7 +64,7 @@ struct ChatFrame: Component {
             "over": t("This chat has ended. Write to start a new one."),
             "over-email": t("This conversation continues by email. Write here to start a new one."),
             "ai-notice": t("The AI agent is a program, not a person. It offers our help articles."),
-            "offer": t("One of these articles may help. If not, try other words."),
+            "offer": t("This may help. If not, try other words."),
             "ringing": t("We are getting a person for you. They can read this chat."),
             "nobody": t("Nobody is available right now. We will reply as soon as we can."),
             "suspended": t(
