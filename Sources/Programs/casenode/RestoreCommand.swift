@@ -333,7 +333,7 @@ extension RestoreReport {
                 : "Check the webhooks \(pausedWebhooks.joined(separator: ", ")): they are paused, because they or their users were removed or changed later.",
             casesWithoutCustomer.isEmpty
                 ? nil
-                : "Set the customer of the cases \(Self.some(casesWithoutCustomer.map { "#\($0)" })). They later got another, so they have none now, and a note. If those changes were the mistake, restore again with --replace --undo-customer-changes.",
+                : "Cases that later got another customer have none now. Read their notes, and set one: \(Self.some(casesWithoutCustomer.map { "#\($0)" })). If those changes were the mistake, restore again with --replace --undo-customer-changes.",
             undoneChanges.isEmpty
                 ? nil
                 : "Repeat the later changes that you still want, since they are undone: \(undoneNames).",

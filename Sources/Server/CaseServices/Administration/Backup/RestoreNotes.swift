@@ -39,7 +39,7 @@ package enum RestoreNotes {
         switch loss {
         case .customer(let contact):
             let warning = t(
-                "This case was restored from a backup. Its customer was changed after the restored time, and either one may be wrong. So it has no customer now: set one before you reply."
+                "This case was restored from a backup. Its customer was changed after the restored time, and either one may be wrong. So it has no customer now: set one before you reply. They will read only later messages."
             )
             return contact.isEmpty
                 ? warning : warning + " " + t("The later customer was \(contact).")
