@@ -56,7 +56,7 @@ def test_a_backup_survives_outages_refuses_gaps_and_forks_and_finds_damage(clust
     backup(cluster, "create", "backup", *KEY)
     assert sum(path.stat().st_size for path in objects(cluster) - first) < 100_000, "the file was copied again"
     assert not any(b"secret lamp" in path.read_bytes() for path in objects(cluster))
-    assert "is encrypted" in restored(cluster) and "no copy" in restored(cluster, *KEY, "--at", too_early)
+    assert "is encrypted" in restored(cluster) and "begins after" in restored(cluster, *KEY, "--at", too_early)
     assert "ends before" in restored(cluster, *KEY, "--at", "2100-01-01T00:00:00+01:00")
     assert "is not a time" in restored(cluster, *KEY, "--at", "2100-02-30T00:00:00Z")
 
