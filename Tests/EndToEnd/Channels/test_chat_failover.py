@@ -116,6 +116,9 @@ def test_every_line_arrives_once_and_in_order_while_nodes_die(cluster, balancer,
     cluster.ctl("admin", "settings", "set", "visitor-lines", "100")
     with Shop(balancer) as shop:
         cluster.ctl("admin", "widget", "add", "shop", "--site", shop.address)
+        # Each node makes the loader from its own copy of the directory, which may be a moment behind.
+        until("every node's loader has the widget", lambda: all(
+            re.search(r'"widgets":\[\d', get(f"http://{cluster.address(node, DESK)}/widget.js") or "") for node in NODES))
         visitors = [Visitor(browser, viewport={"width": 320, "height": 480}).open(shop.address) for _ in range(CHATS)]
     frames = [visitor.page.main_frame.child_frames[0] for visitor in visitors]
     for chat, visitor in enumerate(visitors):
