@@ -66,6 +66,36 @@ import Testing
         #expect(timers([(close, 13_000), ("archive", 15_000)], seenClosed: 1_500_000).count == 1)
     }
 
+    @Test func aClockThatIsBehindExcusesAnEarlyTimerOnlyIfAnOutageHidIt() {
+        func made(_ kind: FaultKind, _ seconds: Range<Int64>, _ strength: Int = 0) -> Journal.Made {
+            Journal.Made(
+                fault: PlannedFault(
+                    number: 0,
+                    kind: kind,
+                    startsAt: 0,
+                    lasts: 0,
+                    slots: [0],
+                    strength: strength
+                ),
+                from: seconds.lowerBound * 1_000_000,
+                to: seconds.upperBound * 1_000_000
+            )
+        }
+        // No write is acknowledged between the seconds 4 and 8.
+        let writes = Array(stride(from: Int64(0), to: 30_000_000, by: 100_000))
+            .filter { $0 <= 4_000_000 || $0 >= 8_000_000 }
+        func lag(at second: Int64 = 9, _ faults: Journal.Made...) -> Int64 {
+            TimerHistory.undetectableLag(at: second * 1_000_000, faults: faults, writes: writes)
+        }
+        let (restart, behind) = (made(.killAll, 4..<6), made(.clockJump, 1..<12, -3_000))
+        #expect(lag(restart, behind) == 3_000)
+        #expect(lag(restart, made(.clockDrift, 1..<12, -400)) == 2_800)
+        #expect(lag(restart, made(.clockJump, 1..<12, -6_000)) == 0, "the logs disprove it")
+        #expect(lag(restart, made(.clockJump, 1..<12, 3_000)) == 0, "it is ahead")
+        #expect(lag(made(.cutHalves, 4..<8), behind) == 0, "the nodes kept their time")
+        #expect(lag(at: 3, restart, behind) == 0 && lag(at: 15, restart, behind) == 0)
+    }
+
     // MARK: Feeds
 
     private func feed(_ versions: [UInt64], final: UInt64) -> Int {

@@ -17,11 +17,44 @@ struct TimerHistory: Sendable {
     var seenClosed: Int64?
     /// How long the case could be reopened, as configured when it was resolved, in milliseconds.
     var window: Int64
+    /// How far the cluster's time may have been behind when the case was resolved, in milliseconds.
+    /// See `undetectableLag`.
+    var lag: Int64 = 0
 
     /// How early a case may appear to close, because the cluster's time may be ahead of the test's
     /// clock. The margin need only cover normal drift. The cluster uses the median of the nodes'
     /// clocks, so one wrong clock does not shift its time.
     static let aheadMillisecondsMax: Int64 = 1_000
+
+    /// A node that restarts and sees only two clocks can rule out the one that is behind only if its
+    /// logs have a later time. So it may follow a clock that has lost less than the outage lasted.
+    /// - Parameters:
+    ///   - time: Microseconds on the harness's clock.
+    ///   - faults: The faults that were injected.
+    ///   - writes: The times at which writes were acknowledged, in ascending order.
+    /// - Returns: How many milliseconds the cluster's time may be behind at `time`, for that reason.
+    static func undetectableLag(at time: Int64, faults: [Journal.Made], writes: [Int64]) -> Int64 {
+        // A corrected clock counts only after the nodes have polled it.
+        let pollsMicroseconds: Int64 = 2_000_000
+        var most: Int64 = 0
+        for clock in faults where clock.fault.kind.means == .clock && clock.fault.strength < 0 {
+            guard clock.from <= time, time - pollsMicroseconds <= clock.to ?? .max else { continue }
+            for (last, next) in zip(writes, writes.dropFirst())
+            where clock.from <= next && last <= time {
+                let strength = Int64(-clock.fault.strength)
+                let drifted = strength * (next - clock.from) / 1_000_000
+                let lost = clock.fault.kind == .clockJump ? strength : drifted
+                let outage = (next - last) / 1_000
+                let hasRestart = faults.contains {
+                    ($0.fault.kind.stopsProcess || $0.fault.kind.mayFailDisk) && $0.from <= next
+                        && $0.to ?? .max >= last
+                }
+                guard hasRestart, lost <= outage + aheadMillisecondsMax else { continue }
+                most = max(most, min(lost, outage))
+            }
+        }
+        return most
+    }
 
     func violations(of id: String, moves: [Move]) -> [Violation] {
         let closes = moves.filter { $0.action == "close_by_timer" }
@@ -41,7 +74,7 @@ struct TimerHistory: Sendable {
         }
         if let seenClosed {
             let waited = (seenClosed - resolveBegan) / 1_000
-            if waited < window - Self.aheadMillisecondsMax {
+            if waited < window - lag - Self.aheadMillisecondsMax {
                 messages.append("closed after \(waited) ms of \(window), by the harness' clock")
             }
         }

@@ -41,5 +41,13 @@ package struct KnownPiece: Sendable {
             found: "a node crashed: its start failed on a full disk, which also held its output",
             kinds: FaultKind.allCases
         ),
+        KnownPiece(
+            seed: 1_548,
+            lasts: 60_000,
+            window: 0..<5_000,
+            found:
+                "the check asked too much: two nodes restart, and one clock has lost less than the outage lasted",
+            kinds: [.killAll, .cutNode, .clockDrift]
+        ),
     ]
 }

@@ -28,7 +28,7 @@ package struct ChaosReport: Sendable {
         violations = journal.violations
         self.workloads = workloads.map { (name: $0.0, summary: $0.1) }
         samples = journal.samples.sorted { $0.at < $1.at }
-        writes = samples.filter { $0.isWrite && $0.ending == .done }.map(\.at)
+        writes = journal.writes
         made = journal.made
         encounters = journal.encounters
         faultsBegan = journal.faultsBegan ?? 0

@@ -125,6 +125,8 @@ final class Journal: Sendable {
     }
 
     var samples: [Sample] { state.withLock { $0.samples } }
+    /// The times at which writes were acknowledged, in ascending order.
+    var writes: [Int64] { samples.filter { $0.isWrite && $0.ending == .done }.map(\.at).sorted() }
     var made: [Made] {
         state.withLock { $0.made.values.sorted { $0.fault.number < $1.fault.number } }
     }

@@ -100,7 +100,14 @@ final class TimerLoad: Workload {
         let clock = ContinuousClock()
         let end = clock.now + Self.finishLimit
         var violations: [Violation] = []
-        for (id, history) in cases.withLock({ $0 }).sorted(by: { $0.key < $1.key }) {
+        let faults = stage.journal.made
+        let writes = stage.journal.writes
+        for (id, var history) in cases.withLock({ $0 }).sorted(by: { $0.key < $1.key }) {
+            history.lag = TimerHistory.undetectableLag(
+                at: history.resolveBegan,
+                faults: faults,
+                writes: writes
+            )
             var entries: [Entry] = []
             repeat {
                 entries = try await stage.history(of: id)
