@@ -66,7 +66,7 @@ import Testing
         #expect(timers([(close, 13_000), ("archive", 15_000)], seenClosed: 1_500_000).count == 1)
     }
 
-    @Test func aClockThatIsBehindExcusesAnEarlyTimerOnlyIfAnOutageHidIt() {
+    @Test func aClockThatIsBehindExcusesAnEarlyTimerOnlyIfNoNodeCouldTell() {
         func made(_ kind: FaultKind, _ seconds: Range<Int64>, _ strength: Int = 0) -> Journal.Made {
             Journal.Made(
                 fault: PlannedFault(
@@ -74,7 +74,7 @@ import Testing
                     kind: kind,
                     startsAt: 0,
                     lasts: 0,
-                    slots: [0],
+                    slots: kind.means == .clock || kind == .pause ? [0] : [1],
                     strength: strength
                 ),
                 from: seconds.lowerBound * 1_000_000,
@@ -88,12 +88,16 @@ import Testing
             TimerHistory.undetectableLag(at: second * 1_000_000, faults: faults, writes: writes)
         }
         let (restart, behind) = (made(.killAll, 4..<6), made(.clockJump, 1..<12, -3_000))
-        #expect(lag(restart, behind) == 3_000)
-        #expect(lag(restart, made(.clockDrift, 1..<12, -400)) == 2_800)
-        #expect(lag(restart, made(.clockJump, 1..<12, -6_000)) == 0, "the logs disprove it")
-        #expect(lag(restart, made(.clockJump, 1..<12, 3_000)) == 0, "it is ahead")
-        #expect(lag(made(.cutHalves, 4..<8), behind) == 0, "the nodes kept their time")
-        #expect(lag(at: 3, restart, behind) == 0 && lag(at: 15, restart, behind) == 0)
+        let cut = made(.cutNode, 5..<20)
+        #expect(lag(restart, cut, behind) == 3_000)
+        #expect(lag(restart, cut, made(.clockDrift, 1..<12, -400)) == 2_800)
+        #expect(lag(restart, behind) == 0, "all three clocks are back")
+        #expect(lag(restart, made(.pause, 5..<20), behind) == 0, "the slow one is missing")
+        #expect(lag(at: 11, restart, made(.cutNode, 5..<8), behind) == 0, "the third has returned")
+        #expect(lag(restart, cut, made(.clockJump, 1..<12, -6_000)) == 0, "the logs disprove it")
+        #expect(lag(restart, cut, made(.clockJump, 1..<12, 3_000)) == 0, "it is ahead")
+        #expect(lag(cut, behind) == 0, "the nodes kept their time")
+        #expect(lag(at: 3, restart, cut, behind) == 0 && lag(at: 15, restart, cut, behind) == 0)
     }
 
     // MARK: Feeds

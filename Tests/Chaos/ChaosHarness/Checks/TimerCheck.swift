@@ -27,18 +27,24 @@ struct TimerHistory: Sendable {
     static let aheadMillisecondsMax: Int64 = 1_000
 
     /// A node that restarts and sees only two clocks can rule out the one that is behind only if its
-    /// logs have a later time. So it may follow a clock that has lost less than the outage lasted.
+    /// logs have a later time. So it may follow a clock that has lost less than the outage lasted,
+    /// until it sees the third.
     /// - Parameters:
     ///   - time: Microseconds on the harness's clock.
     ///   - faults: The faults that were injected.
     ///   - writes: The times at which writes were acknowledged, in ascending order.
     /// - Returns: How many milliseconds the cluster's time may be behind at `time`, for that reason.
     static func undetectableLag(at time: Int64, faults: [Journal.Made], writes: [Int64]) -> Int64 {
-        // A corrected clock counts only after the nodes have polled it.
+        // A clock that is corrected, or that returns, counts only after the nodes have polled it.
         let pollsMicroseconds: Int64 = 2_000_000
+        let active = faults.filter { $0.from <= time && time - pollsMicroseconds <= $0.to ?? .max }
         var most: Int64 = 0
-        for clock in faults where clock.fault.kind.means == .clock && clock.fault.strength < 0 {
-            guard clock.from <= time, time - pollsMicroseconds <= clock.to ?? .max else { continue }
+        for clock in active where clock.fault.kind.means == .clock && clock.fault.strength < 0 {
+            let isThirdMissing = active.contains {
+                ($0.fault.kind.mayEndNode || $0.fault.kind.means == .cuts)
+                    && $0.fault.slots != clock.fault.slots
+            }
+            guard isThirdMissing else { continue }
             for (last, next) in zip(writes, writes.dropFirst())
             where clock.from <= next && last <= time {
                 let strength = Int64(-clock.fault.strength)
