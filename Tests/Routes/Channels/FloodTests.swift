@@ -68,6 +68,20 @@ import Testing
         }
     }
 
+    @Test func chatsThatEndWhileTheyRingLeaveRoomForTheNext() async throws {
+        try await withCentre { centre, node in
+            let eva = try await node.add("eva") { $0.caseLimit = 2 }
+            try await eva.directory.setPresence(.available)
+            for _ in 0..<3 {
+                let (id, visitor) = try await node.beginChat("hello")
+                try await until("it rings") { try await centre.show(id)["assignee"] == "eva" }
+                try await node.call("Visitors/End", [:], as: visitor)
+            }
+            let next = try await node.beginChat("Where is my parcel?").id
+            try await until("the next rings") { try await centre.show(next)["assignee"] == "eva" }
+        }
+    }
+
     @Test func aboveTheSharedLimitMessagesWaitUntilASupervisorHasReviewedThem() async throws {
         try await withCentre { centre, node in
             try await node.set("widget-cases", to: "2")

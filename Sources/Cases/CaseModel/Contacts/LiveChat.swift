@@ -83,7 +83,8 @@ extension CaseRecord {
         case .fieldChanged(FieldName.requesterSignedIn, _, _): chat.wasGuests = true
         case .fieldChanged(FieldName.chatEnded, _, _):
             (chat.isOver, chat.isEndedByVisitor) = (true, true)
-            if isRinging { nextTimerAt = nil }
+            // The offer ends now. Left with the agent, the case would fill a place kept for chats.
+            if isRinging { nextTimerAt = at }
         case .fieldChanged(FieldName.requesterEmail, _, _):
             if chat.hasUnseenReply, mailAddress != nil { chat.emailAt = chat.emailAt ?? at }
         default: break

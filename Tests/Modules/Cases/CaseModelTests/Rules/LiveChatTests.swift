@@ -229,12 +229,14 @@ import Testing
         #expect(!CaseMachine.maySee(ann, record) && record.status == .open && emailAt != nil)
     }
 
-    @Test mutating func anEndedChatStopsRinging() throws {
+    @Test mutating func aChatThatEndsWhileItRingsReturnsToItsQueue() throws {
         try begin()
         try act(.assign(Fixture.freeAgent), by: Fixture.Who.system.actor)
         #expect(record.isRinging)
         try act(.endChat, by: visitor)
-        #expect(!record.isRinging && record.status == .assigned && record.ringsUntil == nil)
+        #expect(record.timers.contains(CaseTimer(at: now, kind: .decline)))
+        try act(.decline(reason: ""), by: Fixture.Who.system.actor)
+        #expect(record.status == .new && record.ringsUntil == nil)
     }
 
     @Test mutating func replyWithCcIsAnEmailAtOnce() throws {
