@@ -80,6 +80,22 @@ import Testing
         }
     }
 
+    @Test func anOutOfOfficeReplyInTheTrashHidesNoRealEmail() async throws {
+        try await withCentre { centre, _ in
+            let away = ["Auto-Submitted: auto-replied"]
+            let copy = try await centre.email("Cancel my order.", headers: away, key: "order")
+            let original = try await centre.email("Cancel my order.", key: "order")
+            check(try await centre.show(copy)["status"], is: "deleted")
+            check(try await centre.show(original)["status"], is: "new")
+            check(try await centre.email("Cancel my order.", headers: away, key: "order"), is: copy)
+
+            let first = try await centre.email("No signal.", key: "first")
+            _ = try await centre.email("Back soon.", headers: away, key: "away")
+            let thread = ["References: <first@kund.example> <away@kund.example>"]
+            check(try await centre.email("Still none.", headers: thread), is: first)
+        }
+    }
+
     @Test func aProgramsEmailThatIsNoReplyBecomesACase() async throws {
         try await withCentre { centre, _ in
             let generated = "Auto-Submitted: auto-generated"
@@ -87,7 +103,7 @@ import Testing
                 ("Disk full", [generated]), ("Disk full", ["Return-Path: <>"]),
                 ("Disk still full", [generated, "In-Reply-To: <alarm@kund.example>"]),
                 ("Out of office hours, who do I call?", [generated]),
-                ("Out of office", []),
+                ("Out of office", []), ("A question", ["X-Autoreply: 0"]),
             ] {
                 let id = try await centre.email("Please look.", subject: subject, headers: headers)
                 check(try await centre.show(id)["status"], is: "new")

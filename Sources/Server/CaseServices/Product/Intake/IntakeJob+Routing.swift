@@ -12,6 +12,8 @@ extension IntakeJob {
     /// newest first, and then a case ID that the message mentions. A match does not give the sender
     /// access to the case; see `SenderRole`.
     mutating func target() async throws -> CaseRecord? {
+        // Spam or an out-of-office reply in a thread must not hide the thread's real case.
+        var spam: CaseRecord?
         for reference in contact.references.reversed() {
             let sent = OutboundMessageID(messageID: reference)
             if let sent, sent.isGenuine(secret: secret), let record = try await read(sent.caseID) {
@@ -19,7 +21,9 @@ extension IntakeJob {
             }
             let claim = ReadClaim(key: reference, channel: channel)
             let found = try await context.query(claim, of: context.shard(of: scope(reference)))
-            if let found, let record = try await read(found) { return record }
+            guard let found, let record = try await read(found) else { continue }
+            guard record.spam != nil, !record.isErased else { return record }
+            spam = spam ?? record
         }
         for hint in hints {
             if let record = try await read(hint) { return record }
@@ -31,8 +35,9 @@ extension IntakeJob {
         if let root = contact.references.first {
             let claim = ReadClaim(key: root, channel: Self.threads)
             let found = try await context.query(claim, of: context.shard(of: scope(root)))
-            if let found { return try await read(found) }
+            if let found { return try await read(found) ?? spam }
         }
+        if let spam { return spam }
         guard let report = contact.report, let id = try await caseWritten(to: report.recipients)
         else { return nil }
         return try await read(id)

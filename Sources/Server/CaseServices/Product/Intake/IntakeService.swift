@@ -355,6 +355,8 @@ extension IncomingContact {
         writer.write(fullText)
         writer.write(sentAt?.rawValue ?? 0)
         writer.write(array: attachments) { $0.write(raw: $1.digest.bytes) }
+        // A copy that claims to be automatic is put aside, so it must not stand in for the original.
+        if automatic != .none { writer.write(isAutomaticResponse ? "response" : "automatic") }
         // For a call, also hash details such as the recording and the duration. Otherwise an update
         // of only those details would count as a duplicate.
         if channel == .call { writer.write(array: details) { $0.write($1.name + "=" + $1.value) } }

@@ -50,6 +50,6 @@ enum AutomaticMail {
 
     private static func isSet(_ headers: HeaderBlock, _ name: String) -> Bool {
         guard let value = headers.keyword(name) else { return false }
-        return value != "no" && value != "none" && value != "false"
+        return !["no", "none", "false", "0"].contains(value)
     }
 }
