@@ -135,7 +135,7 @@ struct EventLine {
             entry.isByStaff
                 ? t.markup("Marked as spam by \(actor)")
                 : log.record.spam.map { "\(t.words(for: $0))" }
-                    ?? t.markup("Moved to Trash as spam")
+                    ?? t.markup("Moved to Trash automatically")
         case .restore: t.markup("Restored by \(actor)")
         default: nil
         }

@@ -78,6 +78,7 @@ struct SearchPage {
         case .status:
             [("", t("Any status"))]
                 + CaseStatus.allCases.filter { $0 != .deleted }.map { ($0.label, t.word(for: $0)) }
+                + (session.me.role == .supervisor ? [(CaseStatus.deleted.label, t("Trash"))] : [])
         case .channel:
             [("", t("Any channel"))] + CaseChannel.allCases.map { ($0.label, t.word(for: $0)) }
         case .queue: [("", t("Any queue"))] + queues.map { ($0.name, $0.title) }

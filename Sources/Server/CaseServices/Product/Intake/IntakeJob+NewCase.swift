@@ -141,7 +141,11 @@ extension IntakeJob {
     /// True for an out-of-office reply or the like, which asks for nothing. Exchange marks its own
     /// as any program's email, so there the subject and a reference to another email decide.
     private var isOutOfOffice: Bool {
-        contact.isAutomaticResponse
+        // A form's mailer passes on a customer's words, whatever it calls itself.
+        guard contact.writtenFrom == contact.sender.address.value || contact.isThroughList else {
+            return false
+        }
+        return contact.isAutomaticResponse
             || contact.automatic == .autoReply && hasAutomaticSubject && !contact.references.isEmpty
     }
 
