@@ -26,6 +26,8 @@ import Testing
             sam.see("“ben@kund” is not an email address.", in: "#field-cc-error")
             sam.see("our own support addresses", in: "#field-bcc-error")
             sam.see("This field is required.", in: "#field-title-error")
+            try await sam.press("Send", ["Cc": "mailto:ben@kund.example"])
+            sam.see("is not an email address.", in: "#field-cc-error")
             try await sam.press(
                 "Send",
                 [

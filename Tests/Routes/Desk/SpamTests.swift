@@ -96,6 +96,43 @@ import Testing
         }
     }
 
+    @Test func aFormsEmailIsACaseOfItsCustomerWhateverItsMailerCallsItself() async throws {
+        try await withOffice { office, node in
+            try await node.openOutbox()
+            try await node.ctl("queue set support --address support@example.com")
+            try await node.set("email-forms", to: "noreply@forms.example")
+            let email = """
+                From: noreply@forms.example
+                Reply-To: ulf@kund.example
+                To: support@example.com
+                Auto-Submitted: auto-replied
+
+                My lamp flickers.
+                """
+            let id = try await node.receive(email: email).idText
+            check(try await office.shown(id)["status"], is: "new")
+            let sam = try await node.signIn("sam")
+            try await sam.visit("/desk/all/\(id)")
+            sam.see("To: ulf@kund.example", in: "#people")
+            sam.see(no: "Cc:", in: "#people")
+            sam.see(no: "(ulf@kund.example)", in: "#log")
+        }
+    }
+
+    @Test func aSupervisorSearchesTheTrashFromTheStatusMenu() async throws {
+        try await withCentre { centre, node in
+            let away = ["Auto-Submitted: auto-replied"]
+            _ = try await centre.email("Held at customs.", subject: "Shipment", headers: away)
+            let sam = try await node.signIn("sam")
+            try await sam.visit("/search?q=customs")
+            let trash = try require(sam.find("main a:has-text('Trash')")["href"])
+            try await until("the index has the case") {
+                try await sam.visit(trash)
+                return sam.html.contains("Shipment")
+            }
+        }
+    }
+
     @Test func aProgramsEmailThatIsNoReplyBecomesACase() async throws {
         try await withCentre { centre, _ in
             let generated = "Auto-Submitted: auto-generated"

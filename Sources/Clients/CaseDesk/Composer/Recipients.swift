@@ -62,7 +62,8 @@ struct Recipients {
     /// The address of the last message's sender, if it is not already a recipient of replies.
     private var otherWriter: String? {
         guard let last = record.lastMessage, last.fromCustomer, last.from.contains("@"),
-            !last.from.hasPrefix("mailto:"), last.from != record.replyTo,
+            // A customer has an identity such as `mailto:…` or `unverified:…`, not a plain address.
+            !last.from.contains(":"), last.from != record.replyTo,
             !record.cc.contains(last.from)
         else { return nil }
         return last.from

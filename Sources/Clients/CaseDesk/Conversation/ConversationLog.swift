@@ -284,7 +284,7 @@ struct ConversationLog {
             if isCustomers, !isFromBeforeChange(entry) { return customer }
             let (name, email) = (entry.author.name, entry.author.email)
             // Show the address too, because any sender can use a customer's name.
-            if !name.isEmpty, !email.isEmpty { return "\(name) (\(email))" }
+            if !name.isEmpty, !email.isEmpty, name != email { return "\(name) (\(email))" }
             let known = [name, email, entry.detail("from") ?? "", entry.author.id]
             return known.first { !$0.isEmpty } ?? t("Unknown sender")
         case .system where entry.isImported:
