@@ -6,7 +6,7 @@ import Primitives
 /// tables vary between runtime versions, and all nodes must produce the same URI for a sender.
 package enum ContactURI {
     /// Returns a URI such as `mailto:anna@example.com`. Nil unless `address` has exactly one `@`
-    /// with text on both sides, has no spaces, and fits the length limit.
+    /// with text on both sides, has no spaces or `<>,;:`, and fits the length limit.
     package static func mail(_ address: String) -> String? {
         var encoded: [UInt8] = []
         var atCount = 0
@@ -19,7 +19,7 @@ package enum ContactURI {
                 atCount += 1
                 encoded.append(byte)
             case UInt8(ascii: "<"), UInt8(ascii: ">"), UInt8(ascii: ","), UInt8(ascii: ";"),
-                0...0x20, 0x7F:
+                UInt8(ascii: ":"), 0...0x20, 0x7F:
                 return nil
             case 0x80...0xFF, UInt8(ascii: "%"):
                 encoded.append(contentsOf: percent(byte))

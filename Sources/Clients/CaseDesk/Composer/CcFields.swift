@@ -80,8 +80,7 @@ extension Form {
     mutating func reject(malformed address: String, in name: String) {
         let labels = address.utf8.drop { $0 != UInt8(ascii: "@") }.dropFirst()
             .split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
-        if ContactURI.mail(address) == nil || address.contains(":") || labels.count < 2
-            || labels.contains(where: \.isEmpty)
+        if ContactURI.mail(address) == nil || labels.count < 2 || labels.contains(where: \.isEmpty)
         {
             reject(name, t("“\(String(address.prefix(80)))” is not an email address."))
         }

@@ -174,7 +174,9 @@ import Testing
         #expect(ContactURI.mail("Anna@Example.COM") == "mailto:anna@example.com")
         #expect(ContactURI.mail("\u{E5}@x") == "mailto:%C3%A5@x")
         #expect(ContactURI.mail("a%b@x") == "mailto:a%25b@x")
-        for bad in ["", "a", "@x", "a@", "a@b@c", "a b@x", "<a@x>", "a@x\r\n", "a,b@x"] {
+        for bad in [
+            "mailto:a@x", "", "a", "@x", "a@", "a@b@c", "a b@x", "<a@x>", "a@x\r\n", "a,b@x",
+        ] {
             #expect(ContactURI.mail(bad) == nil, "\(bad)")
         }
         #expect(ContactURI.mail(String(repeating: "a", count: 320) + "@x") == nil)
