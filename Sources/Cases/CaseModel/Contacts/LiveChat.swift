@@ -83,8 +83,9 @@ extension CaseRecord {
         case .fieldChanged(FieldName.requesterSignedIn, _, _): chat.wasGuests = true
         case .fieldChanged(FieldName.chatEnded, _, _):
             (chat.isOver, chat.isEndedByVisitor) = (true, true)
-            // The offer ends now. Left with the agent, the case would fill a place kept for chats.
-            if isRinging { nextTimerAt = at }
+            // A chat that nobody has taken returns to its queue, or it would fill a place that is
+            // kept for live ones. One that a colleague has handed on stays where it was sent.
+            if isRinging { nextTimerAt = firstWorker == nil ? at : nil }
         case .fieldChanged(FieldName.requesterEmail, _, _):
             if chat.hasUnseenReply, mailAddress != nil { chat.emailAt = chat.emailAt ?? at }
         default: break

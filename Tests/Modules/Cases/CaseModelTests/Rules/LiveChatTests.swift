@@ -239,6 +239,14 @@ import Testing
         #expect(record.status == .new && record.ringsUntil == nil)
     }
 
+    @Test mutating func aChatThatEndsAfterAHandOverStaysWithTheColleague() throws {
+        try begin()
+        try act(.assign(Fixture.freeAgent), by: Fixture.Who.system.actor)
+        record.firstWorker = Fixture.Who.assignee.actor.id
+        try act(.endChat, by: visitor)
+        #expect(!record.isRinging && record.status == .assigned)
+    }
+
     @Test mutating func replyWithCcIsAnEmailAtOnce() throws {
         try begin()
         try reply { $0.copies = CopyChoice(added: ["ben@example.com"]) }
