@@ -111,6 +111,8 @@ import Testing
                 """
             let id = try await node.receive(email: email).idText
             check(try await office.shown(id)["status"], is: "new")
+            let nameless = email.replacing("Reply-To: ulf@kund.example\n", with: "")
+            check(try await node.receive(email: nameless).status, is: .new)
             let sam = try await node.signIn("sam")
             try await sam.visit("/desk/all/\(id)")
             sam.see("To: ulf@kund.example", in: "#people")
@@ -130,6 +132,8 @@ import Testing
                 try await sam.visit(trash)
                 return sam.html.contains("Shipment")
             }
+            sam.see(no: "Save as view", in: "main")
+            check(try await centre.ctl("search customs status:trash").texts("id").count, is: 1)
         }
     }
 

@@ -55,6 +55,8 @@ struct SearchPage {
 
     private var saving: HTML? {
         guard !address.words.isEmpty || !address.chosen.isEmpty else { return nil }
+        // No view holds cases from the Trash.
+        guard address.choices[.status] != CaseStatus.deleted.label else { return nil }
         let path = ViewForm.path(saving: address.asSaved)
         return #"<a class="link" href="\#(path)" data-command>\#(t("Save as view"))</a>"#
     }

@@ -142,9 +142,12 @@ extension IntakeJob {
     /// as any program's email, so there the subject and a reference to another email decide.
     private var isOutOfOffice: Bool {
         // A form's mailer passes on a customer's words, whatever it calls itself.
-        guard contact.writtenFrom == contact.sender.address.value || contact.isThroughList else {
-            return false
-        }
+        let isPassedOn =
+            contact.writtenFrom != contact.sender.address.value && !contact.isThroughList
+        let isListed = context.system.machine.state.settings.emailForms.contains(
+            contact.writtenFrom
+        )
+        guard hasAutomaticSubject || !isPassedOn && !isListed else { return false }
         return contact.isAutomaticResponse
             || contact.automatic == .autoReply && hasAutomaticSubject && !contact.references.isEmpty
     }

@@ -36,7 +36,8 @@ struct SearchPlan {
         "requester": .from, "group": .queue, "tags": .tag, "via": .channel,
     ]
     private static let otherStatuses: [String: CaseStatus] = [
-        "solved": .resolved, "hold": .parked, "on-hold": .parked,
+        "solved": .resolved, "hold": .parked, "on-hold": .parked, "trash": .deleted,
+        "papperskorg": .deleted,
     ]
     private static let suggestionsMax = 32
 
