@@ -118,9 +118,11 @@ import Testing
             try await admin.click("Fix this", in: "#problems")
             check(admin.path, is: "/settings/visitor-limits")
 
-            // Ordinary trash is erased meanwhile.
-            let junk = try await centre.create()
-            try await centre.ctl("case mark-spam \(junk)")
+            // Ordinary trash is erased meanwhile. The two that got through go there, or with the
+            // email they could fill Eva's three places for cases that she has not accepted.
+            let junk = try await centre.ctl("case list").texts("id").filter { $0 != email }
+            check(junk.count, is: 2)
+            for id in junk { try await centre.ctl("case mark-spam \(id)") }
             node.advance(by: .days(31))
             try await until("the spam is erased") {
                 try await centre.ctl("case list --status deleted --all").items.count == 30
