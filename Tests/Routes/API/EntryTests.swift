@@ -44,7 +44,7 @@ import Testing
             try await centre.email(
                 "I sell fuses.",
                 from: "Cia Ek <cia@supplier.example>",
-                headers: ["In-Reply-To: <first@kund.example>"]
+                headers: ["In-Reply-To: <first@kund.example>", "Cc: ann@kund.example"]
             )
             try await centre.execute(id, ["reply": ["text": "It works."]], as: ann)
 

@@ -51,6 +51,8 @@ package struct MailOrigin: Equatable, Sendable {
     package var answersTo: String
     /// True if `from` is an address of the help desk itself. Intake sets it.
     package var isOwnAddress = false
+    /// True if the sender is no colleague, and To and Cc name only the company. Intake sets it.
+    package var isOutsiderToUsAlone = false
     /// The sender of the email that a colleague forwards in this one. Intake sets it.
     package var forwarded: ForwardedSender?
     /// The people in To of a colleague's email. Empty for any other sender.

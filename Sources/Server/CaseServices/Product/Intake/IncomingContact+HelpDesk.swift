@@ -12,10 +12,13 @@ extension IncomingContact {
         let addressees = origin?.addressees ?? []
         let isInCc =
             copies.contains(where: isOurs) && !addressees.contains { isOurs($0.address.value) }
+        let centre = MailSetup(domains: state.mailDomains)
+        let isToUsAlone =
+            !copies.isEmpty && copies.allSatisfy { isOurs($0) || centre.isOwnDomain(of: $0) }
+        origin?.isOutsiderToUsAlone = isToUsAlone && !centre.isOwnDomain(of: from)
         // After a blind copy the other recipients do not know of us, so replies must not reach them.
         if copies.contains(where: isOurs) { copies.removeAll(where: isOurs) } else { copies = [] }
         origin?.isOwnAddress = state.isOwn(address: from)
-        let centre = MailSetup(domains: state.mailDomains)
         guard !isForged, centre.isOwnDomain(of: from) else { return }
         origin?.forwarded = ForwardedSender(subject: title, text: fullText, centre: centre)
         guard isInCc, isOwnWord, automatic == .none else { return }

@@ -63,6 +63,7 @@ extension IntakeJob {
             // An imported thread's unsigned Message-ID is enough for a link that only staff see.
             let isRelated = senderRole == .stranger && answersImported(record)
             return try await create(after: record, by: isRelated ? .correspondent : senderRole)
+        case (_, .stranger) where sharesOnlyThread(with: cases): return try await create()
         default: break
         }
         let (actor, action, outcome) = command(
@@ -138,6 +139,20 @@ extension IntakeJob {
             isOurs: context.system.machine.state.isOwn(address: contact.writtenFrom),
             isContinued: continues && begun != nil
         )
+    }
+
+    /// True if an outsider writes to the company alone, names no case, and is unknown to `cases`.
+    ///
+    /// All answers to a newsletter share its thread, and anybody can claim its Message-ID. In one
+    /// case, the first writer could close the others' requests before an agent has read them.
+    private func sharesOnlyThread(with cases: [CaseRecord]) -> Bool {
+        guard contact.origin?.isOutsiderToUsAlone == true, hints.isEmpty else { return false }
+        // The former help desk's emails have no signature, so only their thread ties an answer.
+        return !cases.contains { record in
+            let known = record.cc + [record.requester.email, record.mailAddress ?? ""]
+            let isKnown = known.contains { $0.lowercased() == contact.writtenFrom }
+            return isKnown || record.imported != nil
+        }
     }
 
     /// True if the email has come to an imported case by its thread, and not by the case's ID.

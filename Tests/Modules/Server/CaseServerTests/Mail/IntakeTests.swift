@@ -27,6 +27,21 @@ import Testing
         )
     }
 
+    private func addQueue(_ node: RunningNode) async throws {
+        let put = PutQueueRequest.with {
+            $0.queue = .with {
+                $0.name = "help"
+                $0.team = "default"
+                $0.addresses = ["help@example.com"]
+            }
+        }
+        let _: DirectoryReceipt = try await node.call(
+            "Directory/PutQueue",
+            put,
+            token: try node.adminToken()
+        )
+    }
+
     private func found(_ node: RunningNode, _ id: String, _ token: String) async throws -> Case {
         try await node.call("Cases/Get", GetRequest.with { $0.caseIDText = id }, token: token)
     }
@@ -173,18 +188,7 @@ import Testing
         let node = try await RunningNode.start()
         let channel = try await node.add("mailbox", .intake)
         let supervisor = try await node.add("sanna", .supervisor)
-        let put = PutQueueRequest.with {
-            $0.queue = .with {
-                $0.name = "help"
-                $0.team = "default"
-                $0.addresses = ["help@example.com"]
-            }
-        }
-        let _: DirectoryReceipt = try await node.call(
-            "Directory/PutQueue",
-            put,
-            token: try node.adminToken()
-        )
+        try await addQueue(node)
         let first = try await submit(node, mail("1@x", "it is dead"), channel)
         _ = try await node.execute(first.idText, .assignToMe(.init()), token: supervisor)
         let ask = QuestionAction.with { $0.text = "Which lamp?" }
@@ -366,6 +370,34 @@ import Testing
             ids.append(try await submit(node, reply, channel).idText)
         }
         #expect(!ids[0].isEmpty && ids[0] == ids[1])
+        try await node.stop()
+    }
+
+    /// With `isClaimed`, a stranger has first sent an email with the newsletter's Message-ID.
+    @Test(arguments: [false, true])
+    func eachAnswerToANewsletterIsACaseOfItsOwn(isClaimed: Bool) async throws {
+        let node = try await RunningNode.start { $0.shardCount = 4 }
+        let channel = try await node.add("mailbox", .intake)
+        try await addQueue(node)
+        func write(_ from: String, id: String, _ more: String...) async throws -> SubmitResponse {
+            let lines = ["From: \(from)", "To: help@example.com", "Message-ID: <\(id)>"] + more
+            let mail = (lines + ["", "This is \(id)."]).joined(separator: "\r\n")
+            return try await submit(node, Data(mail.utf8), channel)
+        }
+        if isClaimed { _ = try await write("eve@example.org", id: "news@x") }
+        let thread = "References: <news@x>"
+        let ann = try await write("ann@example.net", id: "a@x", thread)
+        let ben = try await write("ben@example.net", id: "b@x", thread)
+        let dag = try await write("dag@example.net", id: "d@x", thread, "Cc: news@example.com")
+        #expect([ann, ben, dag].map(\.outcome) == [.created, .created, .created])
+
+        let again = try await write("ben@example.net", id: "b2@x", thread + " <b@x>")
+        #expect(again.outcome == .replied && again.idText == ben.idText)
+        let colleague = try await write("lea@example.com", id: "l@x", thread + " <b@x>")
+        #expect(colleague.outcome == .attached && colleague.idText == ben.idText)
+        _ = try await write("ann@example.net", id: "a2@x", thread + " <a@x>", "Cc: cy@example.net")
+        let copied = try await write("cy@example.net", id: "c@x", thread + " <a2@x>")
+        #expect(copied.outcome == .attached && copied.idText == ann.idText)
         try await node.stop()
     }
 
