@@ -81,6 +81,10 @@ package struct RaftConfiguration: Sendable {
     /// etcd's Raft test scripts do not expect this behaviour. Source: TiKV's raft-rs, where groups
     /// got stuck this way.
     package var sendsCommitToCandidates = true
+    /// Whether an unanswered probe is repeated without its entries. A follower that resumes answers
+    /// many heartbeats at once, and a full probe for each would keep the leader from serving.
+    /// etcd's Raft test scripts expect the entries again.
+    package var repeatsProbesEmpty = true
     /// Whether a leader steps down automatically when it is removed or demoted.
     package var stepsDownOnRemoval = true
     /// Whether a leader appends configuration changes without validating them against the current

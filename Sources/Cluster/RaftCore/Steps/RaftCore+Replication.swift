@@ -257,15 +257,28 @@ extension RaftCore {
     }
 
     mutating func receiveHeartbeatAnswer(_ message: Message) {
-        let lastIndex = log.lastIndex
-        let behind = progress.update(message.from) { member in
+        guard let member = progress[message.from] else { return }
+        let isProbing = member.state == .probe
+        let staysPaused = isProbing && member.flowPaused && repeatProbe(to: message.from, member)
+        _ = progress.update(message.from) { member in
             member.recentActive = true
-            member.flowPaused = false
-            return member.match < lastIndex || member.state == .probe
+            member.flowPaused = staysPaused
         }
-        guard let behind else { return }
-        if behind { sendAppend(to: message.from, evenEmpty: true) }
+        if isProbing || member.match < log.lastIndex {
+            sendAppend(to: message.from, evenEmpty: true)
+        }
         confirmReads(message)
+    }
+
+    /// Repeats an unanswered probe without its entries. See `RaftConfiguration.repeatsProbesEmpty`.
+    /// Returns whether it was sent. It is not if the peer needs a snapshot.
+    private mutating func repeatProbe(to peer: NodeID, _ member: Progress) -> Bool {
+        let previous = member.next.previous
+        guard settings.repeatsProbesEmpty, let logTerm = log.term(at: previous) else {
+            return false
+        }
+        send(Message(.append, to: peer, logTerm: logTerm, index: previous, commit: log.committed))
+        return true
     }
 
     // MARK: Reports of the shell

@@ -279,6 +279,7 @@ struct InteractionCluster {
             settings.forwardsProposals = true
             settings.strictChanges = false
             settings.sendsCommitToCandidates = false
+            settings.repeatsProbesEmpty = false
             settings.stepsDownOnRemoval = flag("step-down-on-removal")
             settings.acceptsUnfitChanges = flag("disable-conf-change-validation")
             do throws(RaftError) {

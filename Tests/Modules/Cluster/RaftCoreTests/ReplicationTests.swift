@@ -129,6 +129,22 @@ struct ReplicationTests {
         #expect(more.allSatisfy { $0.entries.count <= 3 })
     }
 
+    /// A follower that resumes answers many heartbeats before it answers the probe.
+    @Test func unansweredProbeIsRepeatedWithoutEntries() throws {
+        var replica = try DrivenReplica()
+        replica.lead()
+        for _ in 0..<10 {
+            replica.receive(.heartbeatResponse, from: 2)
+            replica.run(.propose([[1]]))
+        }
+        let probes = replica.takeSent(.append).filter { $0.to == NodeID(2) }
+        #expect(probes.count == 10 && probes.allSatisfy { $0.entries.isEmpty })
+        // The first probe was lost. The answer to an empty one is enough to go on.
+        replica.acknowledge(0, from: 2)
+        let appends = replica.takeSent(.append).filter { $0.to == NodeID(2) }
+        #expect(appends.flatMap(\.entries).map(\.index.rawValue) == Array(1...11))
+    }
+
     @Test func uncommittedTailIsBounded() throws {
         var replica = try DrivenReplica { $0.uncommittedBytesMax = 100 }
         replica.lead()
