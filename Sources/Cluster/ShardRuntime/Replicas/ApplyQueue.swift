@@ -30,8 +30,9 @@ package struct ApplyQueue {
     /// this many ticks (250 ms). With a lower value, frequent reads would prevent batching.
     static var staleTicksMax: Int { 10 }
     /// The maximum number of entries that a follower applies before other shards on the same thread
-    /// get a turn. Applying this many takes a few milliseconds.
-    static var takenMax: Int { 128 }
+    /// get a turn. Applying this many takes a few milliseconds. A leader's callers may have to wait
+    /// for one turn of every follower on the thread.
+    static var takenMax: Int { 32 }
 
     /// The contents of the store's open transaction.
     package struct Open {
