@@ -70,7 +70,7 @@ package final class Node: Service, Sendable {
     private let replicaManager: ReplicaManager<ReplicaFactory, SystemMachine>
     private let reconciler: MembershipReconciler<ShardMachine, SystemMachine>
     private let removal: Removal
-    private let context: ServiceContext
+    let context: ServiceContext
     private let coordinator: CoordinatorHost
     private let features: Features
     private let work: Task<Void, Never>

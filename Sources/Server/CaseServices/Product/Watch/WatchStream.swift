@@ -192,14 +192,13 @@ final class WatchStream: Sendable {
         } catch {
             return finish(RPCStatus(error))
         }
-        send(
-            .with {
-                ($0.idText, $0.hint) = (hint.id.description, hint.hint)
-                guard let staff = hint.by else { return }
-                $0.actor = staff.rawValue
-                $0.actorName = context.system.machine.state.publicName(of: staff)
-            }
-        )
+        let event = WatchEvent.with {
+            ($0.idText, $0.hint) = (hint.id.description, hint.hint)
+            guard let staff = hint.by else { return }
+            $0.actor = staff.rawValue
+            $0.actorName = context.system.machine.state.publicName(of: staff)
+        }
+        send { _ in event }
     }
 
     private func finish(_ status: RPCStatus) {
@@ -226,21 +225,18 @@ final class WatchStream: Sendable {
         }
     }
 
-    /// Sends a heartbeat with the current resume token. This is safe while the send loop runs,
-    /// because the token never points past an unsent event.
-    private func heartbeat() {
-        let (position, presence) = state.withLock { ($0.position, $0.presence) }
-        let token = position.token(context.seal)
-        send(
-            WatchEvent.with {
-                $0.resumeToken = token
-                $0.heartbeat = true
-                $0.presence = presence
-                guard filter.isDesk else { return }
-                let actor = try? context.authenticate(call.context)
-                $0.problems = context.problems(forAdmin: actor.map(context.isAdmin) ?? false)
-            }
-        )
+    /// Sends a heartbeat with the current resume token, also while the send loop runs.
+    func heartbeat() {
+        var event = WatchEvent.with { $0.heartbeat = true }
+        if filter.isDesk {
+            let actor = try? context.authenticate(call.context)
+            event.problems = context.problems(forAdmin: actor.map(context.isAdmin) ?? false)
+        }
+        send { state in
+            event.resumeToken = state.position.token(context.seal)
+            event.presence = state.presence
+            return event
+        }
     }
 
     /// Starts the send loop on a database reader thread, unless it is already running. After each
@@ -353,30 +349,32 @@ final class WatchStream: Sendable {
         for item in items {
             position.positions[shard] = item.position
             let view = filter.view(of: item, for: actor)
+            var event: WatchEvent?
             if view != .hidden {
-                var event = WatchEvent(item, view, for: actor)
-                event.noteHelp(item, for: actor, context.system.machine.state)
-                if !gathers { event.resumeToken = position.token(context.seal) }
-                send(event)
+                event = WatchEvent(item, view, for: actor)
+                event?.noteHelp(item, for: actor, context.system.machine.state)
+                if !gathers { event?.resumeToken = position.token(context.seal) }
             }
-            // Advance the position only after sending the event. Otherwise a concurrent heartbeat
-            // could send a resume token that skips the event.
-            let isOver = state.withLock { state in
+            send { state in
                 state.position = position
-                state.owesToken = state.owesToken || gathers && view != .hidden
-                return state.isOver
+                state.owesToken = state.owesToken || gathers && event != nil
+                return event
             }
-            if isOver { return .over }
+            if state.withLock({ $0.isOver }) { return .over }
         }
         guard items.count == WatchService.batchMax else { return .none }
         state.withLock { _ = $0.dirty.insert(shard) }
         return .more
     }
 
-    private func send(_ event: WatchEvent) {
+    /// Sends the event that `make` returns, under the same lock in which `make` reads or advances the
+    /// position. Otherwise a heartbeat's token could be older than an event sent before it, and a
+    /// client that resumes from that token would get the event again.
+    private func send(_ make: (inout State) -> WatchEvent?) {
+        let result = state.withLock { make(&$0).map { call.writer.write($0.encodedBytes) } }
         // If the client reads too slowly, the send queue overflows and the writer ends the call
         // itself. Only the cleanup is left to do here.
-        if case .closed = call.writer.write(event.encodedBytes) { retire() }
+        if case .closed = result { retire() }
     }
 }
 

@@ -1,5 +1,6 @@
 import CaseAPI
 import CaseModel
+import NIOPosix
 import Primitives
 import RPC
 import TestTraits
@@ -7,6 +8,7 @@ import Testing
 
 @testable import CaseServer
 @testable import CaseServices
+@testable import RPCServer
 
 /// Tests the per-caller limits on open watches.
 @Suite(.short) struct WatchPlacesTests {
@@ -112,6 +114,64 @@ import Testing
         }
         rest.cancel()
         try await node.stop()
+    }
+
+    /// A client resumes from the last token that it received, so an older one would repeat events.
+    @Test func heartbeatsBesideTheSendLoopNeverTakeTheTokenBack() async throws {
+        let node = try await RunningNode.start { $0.shardCount = 1 }
+        let boss = try await node.add("sanna", .supervisor)
+        let changes = 40
+        for _ in 0..<changes { _ = try await node.create("a case", token: boss) }
+        let context = node.node.context
+        for _ in 0..<10 {
+            let sent = SentMessages()
+            let core = WriterCore(limits: RPCLimits())
+            core.attach(sent)
+            let call = RPCContext(
+                path: CasesMethods.watch.path,
+                metadata: ["authorization": "Bearer \(boss)"],
+                peer: RPCPeer(host: nil, isEncrypted: true),
+                deadline: nil,
+                eventLoop: MultiThreadedEventLoopGroup.singleton.next()
+            )
+            let stream = WatchStream(
+                context: context,
+                feeds: FeedWindows(shardCount: 1),
+                elsewhere: RemoteFeeds(context: context),
+                call: ServerStreamCall(context: call, message: [], writer: RPCWriter(core: core)),
+                position: FeedPosition(incarnation: 0, positions: [0]),
+                filter: WatchFilter(
+                    only: nil,
+                    list: nil,
+                    gatherMilliseconds: 0,
+                    isDesk: false,
+                    wantsHints: false
+                )
+            )
+            stream.begin {}
+            for _ in 0..<5 * changes { stream.heartbeat() }
+            var positions: [UInt64] = []
+            var events = 0
+            for await bytes in sent.messages.stream {
+                let event = try WatchEvent(decoding: bytes, from: .response)
+                let token = event.resumeToken
+                positions += try FeedPosition(token: token, shardCount: 1, seal: context.seal)
+                    .positions
+                if !event.heartbeat { events += 1 }
+                if events == changes { break }
+            }
+            stream.end()
+            #expect(events == changes && positions == positions.sorted())
+        }
+        try await node.stop()
+    }
+
+    private struct SentMessages: WriterTarget {
+        let messages = AsyncStream<[UInt8]>.makeStream()
+
+        func write(_ message: [UInt8]) { messages.continuation.yield(message) }
+        func finish(_ status: RPCStatus, _ metadata: RPCMetadata) { messages.continuation.finish() }
+        func overflow(_ status: RPCStatus) { messages.continuation.finish() }
     }
 
     @Test func tooManyWatchesEndTheCallersOldestStream() async throws {
