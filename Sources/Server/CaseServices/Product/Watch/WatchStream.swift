@@ -229,6 +229,7 @@ final class WatchStream: Sendable {
     func heartbeat() {
         var event = WatchEvent.with { $0.heartbeat = true }
         if filter.isDesk {
+            // A caller who has lost access counts as no admin here; `requireRights` ends the stream.
             let actor = try? context.authenticate(call.context)
             event.problems = context.problems(forAdmin: actor.map(context.isAdmin) ?? false)
         }
