@@ -16,6 +16,9 @@ pytestmark = [pytest.mark.release(job="kubernetes"), pytest.mark.timeout(3_600)]
 CHART = ROOT / "Deploy/Kubernetes"
 DOMAIN = "cases-nodes.default.svc.cluster.local"
 SUBNET = "10.89.75"
+# The load must outlast three changes of the members, however long each takes on a busy machine.
+CHANGE_SECONDS, ROUND_SECONDS = 240, 10
+ROUNDS = 3 * CHANGE_SECONDS // ROUND_SECONDS
 
 
 def run(*words, **options):
@@ -117,7 +120,7 @@ class Pods:
             leaders, voters = collections.Counter(s["leader"] for s in shards), collections.Counter(v for s in shards for v in s["voters"])
             return [node["node_id"] for node in status["nodes"]] == list(ids) and voters.total() == 48 and all(
                 leaders[id] >= 16 // len(ids) and voters[id] >= 48 // len(ids) for id in ids)
-        until(f"the nodes {ids} have equal shares", is_even, 240)
+        until(f"the nodes {ids} have equal shares", is_even, CHANGE_SECONDS)
         print(f"the nodes {ids} have equal shares of replicas and leaders", flush=True)
 
 
@@ -148,7 +151,8 @@ def test_the_rendered_pods_survive_lost_volumes_growth_and_a_restore(pods, clust
     for name in ("admin.token", "tls/ca.pem"):
         run(*pods.inside(5, "tee", os.path.basename(name)), input=run(*pods.inside(0, "cat", name)))
     load = subprocess.Popen(pods.inside(5, "casebench", "reply", "--server", ",".join(f"cases-{n}.{DOMAIN}" for n in range(3)), "--ca", "ca.pem",
-                                        "--admin-token-file", "admin.token", "--in-flight", "4", "--cases", "64", "--rounds", "60", "--duration", "5s"),
+                                        "--admin-token-file", "admin.token", "--in-flight", "4", "--cases", "64",
+                                        "--rounds", str(ROUNDS), "--duration", f"{ROUND_SECONDS}s"),
                             stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
     assert any("round 1 of" in line for line in load.stdout)
     pods.lose(1)
