@@ -16,7 +16,7 @@ pytestmark = [pytest.mark.release(job="kubernetes"), pytest.mark.timeout(3_600)]
 CHART = ROOT / "Deploy/Kubernetes"
 DOMAIN = "cases-nodes.default.svc.cluster.local"
 SUBNET = "10.89.75"
-# The load must outlast three changes of the members, however long each takes on a busy machine.
+# The load must outlast three changes of the members, each of which may take minutes on a busy machine.
 CHANGE_SECONDS, ROUND_SECONDS = 240, 10
 ROUNDS = 3 * CHANGE_SECONDS // ROUND_SECONDS
 
