@@ -17,8 +17,9 @@ package final class MembershipReconciler<Machine: RoutedMachine, System: SystemG
     /// The interval between reconciliation passes during a move. It is short because every replica
     /// move takes several passes.
     package static var milliseconds: Int64 { 100 }
-    /// The interval while all groups have their members. A change of the map ends it at once.
-    private static var settledMilliseconds: Int64 { 1_000 }
+    /// The interval while all groups have their members. A change of the map, or of the system
+    /// group's leader, ends it at once.
+    private static var settledMilliseconds: Int64 { 10_000 }
     /// The maximum number of groups in which this leader brings new members up to date at once. It
     /// equals the limit on snapshot transfers. A transfer above that limit would be refused, and
     /// its retry would wait a second.
@@ -54,6 +55,7 @@ package final class MembershipReconciler<Machine: RoutedMachine, System: SystemG
     /// Starts periodic reconciliation.
     package func start() {
         system.machine.listen { [timer] _ in timer.fire(within: Self.milliseconds) }
+        system.whenLeadershipChanges { [timer] in timer.fire(within: Self.milliseconds) }
         timer.start { [weak self] in self?.reconcile() }
     }
 
