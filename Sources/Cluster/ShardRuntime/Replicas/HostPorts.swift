@@ -49,9 +49,9 @@ package final class ReplicaLink: Sendable {
     }
 
     /// Passes a tick to the replica if it needs it.
-    func tick(_ number: Int) {
+    func tick(_ number: Int, pause: Int64) {
         target.withLock { !$0.isResting || ReplicaTicker.isBeat(number) ? $0.submit : nil }?(
-            .tick(number)
+            .tick(number, pause: pause)
         )
     }
 

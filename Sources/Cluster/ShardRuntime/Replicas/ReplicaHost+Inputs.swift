@@ -64,7 +64,7 @@ extension ReplicaHost {
 
     /// Delivers the node-wide tick with the given number. A tick lasts
     /// `ReplicaTicker.milliseconds`.
-    package func tick(_ number: Int) { ports.link.tick(number) }
+    package func tick(_ number: Int) { ports.link.tick(number, pause: 0) }
 
     /// Reports that a message to `node` could not be delivered.
     func reportUnreachable(_ node: NodeID) { submit(.unreachable(node)) }

@@ -75,7 +75,7 @@ extension ReplicaHost {
         case .resign:
             state.isResigning = true
             state.driver.handOver()
-        case .tick(let number): tick(number, &state)
+        case .tick(let number, let pause): tick(number, pause: pause, &state)
         case .status(let reply): reply(state.driver.status)
         case .inspect(let body): body(state.driver.log)
         case .retire(let reply):
@@ -105,7 +105,7 @@ extension ReplicaHost {
         }
     }
 
-    private func tick(_ number: Int, _ state: inout ReplicaLoopState) {
+    private func tick(_ number: Int, pause: Int64, _ state: inout ReplicaLoopState) {
         guard !state.isStopped, number > state.tick else { return }
         // The ticker's count began before this replica did.
         if state.tick == 0 { state.tick = number - 1 }
@@ -125,7 +125,8 @@ extension ReplicaHost {
         state.driver.holdBack(!clock.mayLead)
         preferLeader(&state)
         passTicks(through: number, &state)
-        state.tickedAt = monotonic
+        (state.tickedAt, state.isIdle) = (monotonic + pause, pause > 0)
+        state.ticksSinceCheckpoint += pause / ReplicaTicker.milliseconds
         standFirst(&state)
         ports.tick()
         if state.driver.appliedIndex < state.driver.commitIndex, mustNotDefer {

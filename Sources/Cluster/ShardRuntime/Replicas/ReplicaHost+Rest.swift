@@ -6,6 +6,10 @@ import Synchronization
 /// A replica with nothing in flight *rests*: it runs once per heartbeat, and not at every tick and
 /// message. Raft still gets every tick and message, in their order, so its timeouts are unchanged.
 extension ReplicaHost {
+    /// A follower of an idle node wakes at the first heartbeat's tick after this silence of its
+    /// leader, in milliseconds. The idle pauses thus delay an election by at most two of them.
+    private static var idleSilenceMax: Int64 { 300 }
+
     /// Begins or ends the rest. It begins only at a heartbeat's tick, so that a busy replica does
     /// not stop the ticker between two commands.
     func updateRest(_ state: inout ReplicaLoopState, hasTicked: Bool) {
@@ -13,6 +17,7 @@ extension ReplicaHost {
         let isResting =
             state.waiting.isEmpty && state.ticksFull == 0 && !state.isResigning && !state.isStopped
             && state.driver.isQuiet(for: ReplicaTicker.beat(after: state.tick) - state.tick)
+            && !(state.isIdle && silentMilliseconds ?? 0 > Self.idleSilenceMax)
         let position = SnapshotID(
             index: state.driver.appliedIndex,
             term: state.driver.currentLeadership.term

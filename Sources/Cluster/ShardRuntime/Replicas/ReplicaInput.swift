@@ -57,7 +57,8 @@ package enum ReplicaInput: Sendable {
     case handOver
     case prefer(NodeID?)
     case resign
-    case tick(Int)
+    /// The next ticks are late by `pause` milliseconds, because the node is idle.
+    case tick(Int, pause: Int64)
     case status(@Sendable (RaftStatus) -> Void)
     case keep((after: LogIndex, bytesMax: Int)?)
     case inspect(@Sendable (MemoryLog) -> Void)

@@ -16,11 +16,14 @@ package struct ReplicaLoopState {
     package var driver: ReplicaDriver
     package var waiting: [ReplicaRequest] = []
     var waitingTicks = 0
-    /// The number of the last tick that the driver got, and its time in monotonic milliseconds.
+    /// The number of the last tick that the driver got, and the monotonic millisecond from which
+    /// the next ones count.
     var tick = 0
     var tickedAt: Int64 = 0
     /// See `ReplicaHost.updateRest`.
     var isResting = false
+    /// Whether the last tick came with `ReplicaTicker.idlePause`.
+    var isIdle = false
     package var ticksFull = 0
     /// The group's preferred leader.
     var preferred: NodeID?

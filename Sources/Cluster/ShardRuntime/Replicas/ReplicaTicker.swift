@@ -5,7 +5,8 @@ import Synchronization
 /// Ticks all replicas of a node from a single timer.
 ///
 /// The heartbeats of all groups are therefore sent together. While all replicas rest, they share
-/// one frame per peer, and the timer skips the ticks between two heartbeats.
+/// one frame per peer, and the timer skips the ticks between two heartbeats. Once they have
+/// rested for a while, it also pauses after each heartbeat. To Raft, that is a slower clock.
 package final class ReplicaTicker: Sendable {
     /// The length of a tick.
     ///
@@ -26,14 +27,23 @@ package final class ReplicaTicker: Sendable {
     /// usually reaches the peers. If not, three more fit in before any other replica's election
     /// timeout.
     static let firstStandTicks = 4
+    /// The node is idle once all its replicas have rested for this many heartbeats (ten seconds).
+    static let idleBeats = 100
+    /// An idle node's ticks stand still this long after each heartbeat, in milliseconds. Its
+    /// heartbeats are then half of the election timeout apart for a follower that is not idle.
+    static let idlePause: Int64 = 100
 
     private struct State {
         var replicas: [ReplicaLink] = []
         /// The replicas' event loops, each once.
         var loops: [any EventLoop] = []
         var ticks = 0
-        /// The monotonic time of the last tick, if all replicas were resting then.
+        /// The monotonic time of the last tick and its pause, if all replicas were resting then.
         var asleepSince: Int64?
+        /// The heartbeats in a row at which all replicas were resting, up to `idleBeats`.
+        var restedBeats = 0
+
+        var pause: Int64 { restedBeats == idleBeats ? idlePause : 0 }
     }
 
     /// Holds back the heartbeats, and returns the function that sends them. It may be unset.
@@ -81,7 +91,7 @@ package final class ReplicaTicker: Sendable {
     /// - Returns: The milliseconds between ticks from now on.
     private func tick() -> Int64 {
         let now = SystemClock.monotonicMilliseconds()
-        let (replicas, loops, number, allRest) = state.withLock { state in
+        let (replicas, loops, number, allRest, pause) = state.withLock { state in
             let allRest = state.replicas.allSatisfy(\.isResting)
             if !allRest { state.replicas.removeAll(where: \.isCut) }
             let beat = Self.beat(after: state.ticks)
@@ -91,11 +101,12 @@ package final class ReplicaTicker: Sendable {
             } else {
                 state.ticks += 1
             }
-            state.asleepSince = allRest ? now : nil
-            return (state.replicas, state.loops, state.ticks, allRest)
+            state.restedBeats = allRest ? min(state.restedBeats + 1, Self.idleBeats) : 0
+            state.asleepSince = allRest ? now + state.pause : nil
+            return (state.replicas, state.loops, state.ticks, allRest, state.pause)
         }
         let release = allRest ? holdHeartbeats.value?() : nil
-        for replica in replicas { replica.tick(number) }
+        for replica in replicas { replica.tick(number, pause: pause) }
         if let release {
             // Each loop would otherwise send its own frames, and each frame wakes a peer.
             let waiting = Countdown(loops.count + 1)
@@ -103,6 +114,6 @@ package final class ReplicaTicker: Sendable {
             for loop in loops { loop.execute(finish) }
             finish()
         }
-        return allRest ? Int64(Self.heartbeatTicks) * Self.milliseconds : Self.milliseconds
+        return allRest ? Int64(Self.heartbeatTicks) * Self.milliseconds + pause : Self.milliseconds
     }
 }

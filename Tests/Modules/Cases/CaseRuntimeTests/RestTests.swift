@@ -137,4 +137,63 @@ import Testing
         try node.close()
         transport.close()
     }
+
+    /// `phase` is the time from a heartbeat's tick to the leader's heartbeat, in milliseconds.
+    @Test(arguments: [0, 60, 110, 190] as [Int64])
+    func theIdlePausesDelayAnElectionByAtMostTwoOfThem(phase: Int64) async throws {
+        let (temporary, transport, clock) = (
+            try TemporaryDirectory(), DirectTransport(), HandClock()
+        )
+        let node = try follower(temporary, transport, clock)
+        let (host, term, index) = (node.host, Term(1), LogIndex(1))
+        var heartbeat = Message(.heartbeat, from: NodeID(1), to: node.id, term: term)
+        (heartbeat.index, heartbeat.commit) = (index, index)
+        let idleBeat =
+            Int64(ReplicaTicker.heartbeatTicks) * ReplicaTicker.milliseconds
+            + ReplicaTicker.idlePause
+        var number = 0
+        func beat(after milliseconds: Int64) async {
+            number = ReplicaTicker.beat(after: number)
+            clock.milliseconds.add(milliseconds, ordering: .relaxed)
+            host.ports.link.tick(number, pause: ReplicaTicker.idlePause)
+            // The second reply follows the end of the tick's batch.
+            _ = await awaitCallback(host.status)
+            _ = await awaitCallback(host.status)
+        }
+        func hearLeader() async {
+            clock.milliseconds.add(phase, ordering: .relaxed)
+            host.receive(heartbeat)
+            await beat(after: idleBeat - phase)
+        }
+        host.start()
+        var append = Message(.append, from: NodeID(1), to: node.id, term: term, commit: index)
+        append.entries = [LogEntry(term: term, index: index, payload: [])]
+        host.receive(append)
+        #expect(await awaitCallback { host.whenApplied(index, $0) } == nil)
+        while !host.ports.link.isResting { await hearLeader() }
+        for _ in 0..<20 {
+            await hearLeader()
+            #expect(host.ports.link.isResting)
+        }
+        #expect(try #require(host.ageMilliseconds) <= 500)
+
+        // The leader falls silent. From the end of the rest, a tick takes its usual time again.
+        var silence = idleBeat - phase
+        while host.ports.link.isResting {
+            await beat(after: idleBeat)
+            silence += idleBeat
+        }
+        #expect(silence <= 500)
+        while await awaitCallback(host.status).role == .follower {
+            number += 1
+            clock.milliseconds.add(ReplicaTicker.milliseconds, ordering: .relaxed)
+            host.tick(number)
+            _ = await awaitCallback(host.status)
+            silence += ReplicaTicker.milliseconds
+        }
+        let timeout = Int64(ReplicaTicker.electionTicks) * ReplicaTicker.milliseconds
+        #expect((timeout...2 * timeout + 2 * ReplicaTicker.idlePause).contains(silence))
+        try node.close()
+        transport.close()
+    }
 }
