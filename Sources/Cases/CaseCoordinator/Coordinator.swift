@@ -8,6 +8,8 @@ package enum CoordinatorEvent: Sendable {
     /// is the timestamp that a proposal would get, `state` is the locally applied system state, and
     /// `zone` is the cluster's time zone.
     case tick(now: Timestamp, state: SystemState, zone: ZoneRules)
+    /// This many ticks were left out since the last one, because the coordinator was idle.
+    case skipped(ticks: UInt64)
     /// A shard responded or could not be reached.
     case shardAnswered(AttemptID, ShardAnswer)
     /// A proposal to the system group was answered or was lost.
@@ -71,6 +73,10 @@ package struct Coordinator: Sendable {
         case .tick(let now, let state, let zone):
             guard state.epoch <= epoch else { return stop() }
             return tick(now: now, state, zone)
+        case .skipped(let count):
+            sweeps.skip(ticks: count)
+            dispatcher.ticks += count
+            return []
         case .shardAnswered(let attemptID, _) where attemptID.epoch != epoch,
             .proposalAnswered(let attemptID, _) where attemptID.epoch != epoch:
             // Ignore responses meant for an earlier coordinator on this node. In particular, their
@@ -118,6 +124,13 @@ package struct Coordinator: Sendable {
     /// yet how many cases the agent has. The `.reservationUsed` event releases the reservation.
     package mutating func reserve(for agent: UserID, _ caseID: CaseID) -> Capacity? {
         isStopped ? nil : dispatcher.reserve(for: agent, caseID)
+    }
+
+    /// Whether the next tick may wait for `PlannerLimits.idleTicks` intervals. It is true only until
+    /// the next event, or change of the system state.
+    package var isIdle: Bool {
+        (isOnHold || sweeps.isIdle && nights.isIdle) && notices.isIdle && placement.isIdle
+            && dispatcher.isIdle
     }
 
     /// Tracks which staff members are currently present.

@@ -10,6 +10,9 @@ package enum PlannerLimits {
     /// The maximum tick interval in milliseconds. Work must start within 1 s of being due, and ten
     /// ticks per second allow up to ten attempts in that time.
     package static let tickMillisecondsMax: Int64 = 100
+    /// An idle coordinator needs only every eighth tick. Work that no event announces, as after a
+    /// jump of the clock, then still starts within 1 s.
+    package static let idleTicks: Int64 = 8
     /// The timeout of a shard command or proposal, in ticks. It allows about four round trips
     /// through a busy shard. Retrying is harmless.
     package static let timeoutTicks: UInt64 = 20

@@ -34,7 +34,10 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
         /// The next due time that each shard has reported. It is used only for metrics.
         var due: [ShardID: Timestamp] = [:]
         var viewers = CaseViewers()
+        /// The ticks since the last search for idle shards.
         var ticks: UInt64 = 0
+        /// The time of the last tick, if the coordinator has been idle since.
+        var idleSince: NIODeadline?
         /// Each shard's `currentIndex` at the last search for idle shards.
         var indexes: [LogIndex?] = []
     }
@@ -120,14 +123,16 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
 
     /// Starts the periodic tick, which runs only while this node leads the system group.
     package func start() {
-        system.whenLeadershipChanges { [timer] in
-            timer.fire(within: PlannerLimits.tickMillisecondsMax)
-        }
+        let interval = PlannerLimits.tickMillisecondsMax
+        system.whenLeadershipChanges { [timer] in timer.fire(within: interval) }
+        system.machine.listen { [timer] _ in timer.fire(within: interval) }
         timer.start { [weak self] in
             guard let self else { return nil }
             tick()
-            return system.replica.leadership.leader == node
-                ? PlannerLimits.tickMillisecondsMax : nil
+            guard system.replica.leadership.leader == node else { return nil }
+            guard state.value.coordinator?.isIdle == true else { return interval }
+            state.value.idleSince = eventLoop.now
+            return PlannerLimits.idleTicks * interval
         }
     }
 
@@ -186,6 +191,7 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
         _ reply: @escaping @Sendable (Result<[UInt8], ReplicaFailure>) -> Void
     ) {
         eventLoop.execute { [self] in
+            wake()
             let isNobody = ReplicaFailure.notLeader(leader: nil)
             switch question {
             case .capacity(let agent, let id, let assignee):
@@ -257,7 +263,26 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
         state.value.coordinator?.dispatchStatus(system.machine.state)
     }
 
+    /// The tick intervals for which the coordinator has been idle. A stall does not count.
+    private var idleTicks: Int64? {
+        state.value.idleSince.map {
+            let milliseconds = (eventLoop.now - $0).nanoseconds / 1_000_000
+            let interval = PlannerLimits.tickMillisecondsMax
+            // The last tick ran a little after its deadline.
+            return min((milliseconds + interval / 10) / interval, PlannerLimits.idleTicks)
+        }
+    }
+
+    /// Gives an idle coordinator the present time, because it is about to decide something.
+    private func wake() {
+        guard let idleTicks else { return }
+        if idleTicks > 0 { tick() } else { state.value.idleSince = nil }
+        timer.fire(within: PlannerLimits.tickMillisecondsMax)
+    }
+
     private func tick() {
+        let skipped = UInt64(max(0, (idleTicks ?? 0) - 1))
+        state.value.idleSince = nil
         let leadership = system.replica.leadership
         guard leadership.isReady, leadership.leader == node else {
             state.value.coordinator = nil
@@ -271,12 +296,14 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
             beginEpoch(Epoch(incarnation: cluster.incarnation, term: leadership.term))
             return
         }
+        if skipped > 0 { step(.skipped(ticks: skipped)) }
         step(.tick(now: clock.now(), state: known, zone: zone(known.settings.timeZone)))
-        state.value.ticks += 1
-        if state.value.ticks % (PlannerLimits.dispatchRecheckTicks / 2) == 0 { findIdleShards() }
+        state.value.ticks += skipped + 1
+        if state.value.ticks >= PlannerLimits.dispatchRecheckTicks / 2 { findIdleShards() }
     }
 
     private func findIdleShards() {
+        state.value.ticks = 0
         let indexes = shards.map(\.currentIndex)
         for (shard, before) in exchange(&state.value.indexes, with: indexes).enumerated()
         where before != nil && before == indexes[shard] {
@@ -312,6 +339,7 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
     }
 
     private func step(_ event: CoordinatorEvent) {
+        wake()
         for effect in state.value.coordinator?.step(event) ?? [] { perform(effect) }
     }
 

@@ -108,6 +108,12 @@ struct Dispatcher: Sendable {
         return unknownShards == 0
     }
 
+    /// Whether nothing is in flight, and the passing of time alone can't lead to an offer.
+    var isIdle: Bool {
+        holds.count == 0 && endings.isEmpty && reads.isEmpty
+            && (waiting.count == 0 || !agents.contains { isPresent($0.id) })
+    }
+
     mutating func tick(
         now: Timestamp,
         _ state: SystemState,

@@ -42,6 +42,8 @@ struct AgentRemovalPlanner: Sendable {
 
     init(epoch: Epoch) { self.epoch = epoch }
 
+    var isIdle: Bool { notices.count == 0 && shards.isEmpty && records.isEmpty }
+
     /// Sends notices about removed or restored agents to the shards. `pending` holds the notices
     /// that at least one shard has not applied yet, according to the local state.
     mutating func tick(

@@ -46,6 +46,8 @@ struct ArchiveRunPlanner: Sendable {
 
     init(epoch: Epoch) { self.epoch = epoch }
 
+    var isIdle: Bool { night == nil && records.isEmpty }
+
     /// Starts the remaining steps of the archive run, based on the local state in `view`. `now` is
     /// the node's current time, which may go backwards.
     mutating func tick(

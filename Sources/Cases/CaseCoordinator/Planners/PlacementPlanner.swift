@@ -19,6 +19,8 @@ struct PlacementPlanner: Sendable {
 
     init(epoch: Epoch) { self.epoch = epoch }
 
+    var isIdle: Bool { changes.isEmpty && slots.isEmpty }
+
     mutating func tick(
         _ state: SystemState,
         _ attempts: inout UInt64

@@ -28,6 +28,8 @@ struct RetryQueue<Key: Hashable & Comparable & Sendable>: Sendable {
         self.limit = limit
     }
 
+    var isEmpty: Bool { entries.count == 0 }
+
     /// The number of keys that would be in flight if none were backing off.
     var concurrency: Int { min(entries.count, limit) }
 

@@ -101,6 +101,16 @@ struct SweepPlanner: Sendable {
         return start(&attempts)
     }
 
+    /// Whether no timer falls due during the next idle ticks, which may come late.
+    var isIdle: Bool {
+        let rest = PlannerLimits.idleTicks * PlannerLimits.tickMillisecondsMax
+        let end = now + TimeSpan(milliseconds: 2 * rest)
+        return slots.isEmpty
+            && shards.allSatisfy { $0.lag.milliseconds == 0 && !$0.due.holds(at: end) }
+    }
+
+    mutating func skip(ticks count: UInt64) { ticks += count }
+
     /// Handles a shard's announcement of when its next timer is due. A shard sends one when that
     /// time moves earlier, and when it has a new leader.
     mutating func announced(

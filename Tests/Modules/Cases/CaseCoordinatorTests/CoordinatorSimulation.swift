@@ -218,6 +218,21 @@ struct CoordinatorSimulation {
         for _ in 0..<(milliseconds / Self.tickMilliseconds) { tick() }
     }
 
+    var isIdle: Bool { coordinators.last?.value.isIdle == true }
+
+    /// Advances time as the host does without events: an idle coordinator misses ticks.
+    mutating func runResting(milliseconds: Int64) {
+        let end = trueTime + milliseconds
+        while trueTime < end {
+            if isIdle, deliveries.isEmpty, let term = coordinators.last?.term {
+                let skipped = PlannerLimits.idleTicks - 1
+                trueTime += skipped * Self.tickMilliseconds
+                step(.skipped(ticks: UInt64(skipped)), at: term)
+            }
+            tick()
+        }
+    }
+
     private mutating func chance(_ percent: Int) -> Bool {
         Int.random(in: 0..<100, using: &random) < percent
     }

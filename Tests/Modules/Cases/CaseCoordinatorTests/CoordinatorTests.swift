@@ -99,6 +99,32 @@ import Testing
         #expect(world.shards.allSatisfy { $0.firstDue == nil })
     }
 
+    @Test(arguments: [5_000, 5_300, 5_600] as [Int64])
+    func anIdleCoordinatorIsAwakeBeforeATimerFallsDue(delay: Int64) throws {
+        var world = CoordinatorSimulation(seed: 1, shardCount: 2)
+        world.elect()
+        #expect(!world.isIdle)
+        world.run(milliseconds: 1_000)
+        world.addCase(to: 1, dueAt: world.now + TimeSpan(milliseconds: delay))
+        world.run(milliseconds: 500)
+        #expect(world.isIdle)
+        world.runResting(milliseconds: 8_000)
+        let known = try #require(world.shards[1].cases.first)
+        let late = try #require(known.closedAt) - #require(world.dueTimes[known.id])
+        // The command takes one or two ticks.
+        #expect(late.milliseconds <= 2 * CoordinatorSimulation.tickMilliseconds)
+    }
+
+    @Test func anIdleCoordinatorStillFindsATimerThatWasNotAnnounced() {
+        var world = CoordinatorSimulation(seed: 1, shardCount: 2)
+        world.elect()
+        world.run(milliseconds: 1_000)
+        world.addCase(to: 1, dueAt: world.now + .seconds(1), notifies: false)
+        #expect(world.isIdle)
+        world.runResting(milliseconds: 62_000)
+        #expect(world.shards[1].firstDue == nil)
+    }
+
     /// Goal: if the coordinator misses the notification of a due time, the case is handled at most
     /// a minute late.
     @Test func missedDueNotificationDelaysAtMostAMinute() {

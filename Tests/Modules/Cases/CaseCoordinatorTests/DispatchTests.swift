@@ -217,6 +217,7 @@ import Testing
         centre.act(.decline(reason: "Busy"), on: id)
         centre.run(milliseconds: 2_000)
         #expect(centre.waiting == 1 && centre.world.board?.lanes.first?.obstacle == .declined)
+        #expect(!centre.world.isIdle, "time alone ends the decline")
         centre.run(milliseconds: 60_000)
         #expect(centre.waiting == 0)
     }
