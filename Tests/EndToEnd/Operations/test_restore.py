@@ -2,6 +2,7 @@
 import concurrent.futures
 import contextlib
 import datetime
+import http.client
 import math
 import os
 import shutil
@@ -63,8 +64,9 @@ def connect(cluster, protocol):
 
 
 def image_at(cluster, node, path):
-    """An article's image as a stranger gets it, or None."""
-    with contextlib.suppress(OSError), urllib.request.urlopen(f"http://{cluster.address(node, DESK)}{path}", timeout=30) as response:
+    """An article's image as a stranger gets it, or None. A shard without a leader causes a 503 at the first chunk, and a cut response later."""
+    url = f"http://{cluster.address(node, DESK)}{path}"
+    with contextlib.suppress(OSError, http.client.IncompleteRead), urllib.request.urlopen(url, timeout=30) as response:
         return response.read()
 
 
