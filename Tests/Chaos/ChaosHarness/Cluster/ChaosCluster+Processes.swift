@@ -110,15 +110,12 @@ extension ChaosCluster {
         watch.cancel()
         // Death by a signal is allowed, because another fault may have killed the node first.
         guard status != Self.diskFailedExit, status > 0 else { return }
-        // On a slow machine, syncs may begin to fail while a node is refusing its rolled-back disk.
-        if status == Self.damagedExit, slot.state.withLock({ $0.rolledBack === process }) { return }
         blame(slot, "ended with \(status), not \(Self.diskFailedExit), when a sync failed")
     }
 
     /// Starts a node whose disk was rolled back, and checks that it exits with `damagedExit`.
     func judgeRollback(_ slot: Slot) async throws {
         let process = try begin(slot, after: journal.faultTime, mayEnd: true)
-        slot.state.withLock { $0.rolledBack = process }
         let watch = Task {
             do { try await Task.sleep(for: Self.startLimit) } catch { return }
             process.signal(SIGKILL)

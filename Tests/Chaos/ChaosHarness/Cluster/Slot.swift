@@ -21,8 +21,6 @@ final class Slot: Sendable {
         var hasDiskFault = false
         /// Whether a disk fault has been active at any time since the process started.
         var hadDiskFault = false
-        /// The last process that was started on a disk that was rolled back.
-        var rolledBack: NodeProcess?
     }
 
     let index: Int
