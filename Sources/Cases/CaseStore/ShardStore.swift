@@ -1,6 +1,5 @@
 import CaseModel
 import GRDB
-import GRDBSQLite
 import Primitives
 import RaftCore
 import ReplicaStore
@@ -233,11 +232,7 @@ package final class ShardStore: Sendable {
         published.withLock { $0 = memory.state }
         // Release SQLite's page cache after writing files or large emails. The writer never reads
         // their pages again, so they would waste memory in every shard.
-        if memory.hasFiles {
-            try file.onWriter { db throws(StoreError) in
-                _ = sqlite3_db_release_memory(db.sqliteConnection)
-            }
-        }
+        if memory.hasFiles { try file.releaseCache() }
         if memory.hasErased || memory.shrunkIndex > shrunkIndex {
             file.wantsEmptyLog.withLock { $0 = true }
         }

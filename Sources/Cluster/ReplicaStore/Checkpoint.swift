@@ -31,6 +31,7 @@ extension DatabaseFile {
     package func checkpoint(durableIndex: LogIndex) throws(StoreError) -> CheckpointOutcome {
         let walBytesMax = configuration.walBytesMax
         let frameBytes = 4_096 + 24
+        try releaseCache()
         return try onCheckpointer { db throws(StoreError) in
             guard let passive = try Self.checkpoint(db, SQLITE_CHECKPOINT_PASSIVE) else {
                 // This checkpoint could not start because another connection is running one. Report
@@ -54,6 +55,13 @@ extension DatabaseFile {
                 copiedFrames: wasEmptied ? passive.walFrames : passive.copiedFrames
             )
         }
+    }
+
+    /// Frees the writer's page cache, apart from the changes of an open transaction. Every
+    /// checkpoint does so. Otherwise each store would slowly fill its cache with pages that it wrote
+    /// once, and a quiet node would take as much memory as a busy one.
+    package func releaseCache() throws(StoreError) {
+        try onWriter { db throws(StoreError) in _ = sqlite3_db_release_memory(db.sqliteConnection) }
     }
 
     /// Copies the rest of SQLite's WAL into the database file and truncates the WAL. Returns false

@@ -7,7 +7,7 @@ package struct StoreConfiguration: Equatable, Sendable {
     package var readersMax: Int
     /// The limit of the writer's page cache in KiB, allocated on demand. The default of 8,192 fits
     /// a transaction of a few hundred commands on different cases. Larger transactions spill pages,
-    /// which are then written to the WAL twice.
+    /// which are then written to the WAL twice. Each checkpoint empties the cache.
     package var writerCacheKiB: Int
     /// A reader's page cache in KiB. Default 512.
     package var readerCacheKiB: Int

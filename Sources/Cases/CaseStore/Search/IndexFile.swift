@@ -103,6 +103,7 @@ final class IndexFile: Sendable {
         try file.onWriter { db throws(StoreError) in
             try translating { try db.execute(sql: "PRAGMA wal_checkpoint(TRUNCATE)") }
         }
+        try file.releaseCache()
     }
 
     private var walBytes: Int { Self.status(of: file.location.walPath)?.st_size ?? 0 }

@@ -4,7 +4,7 @@ import ReplicaDriver
 import Synchronization
 
 /// A replica with nothing in flight *rests*: it runs once per heartbeat, and not at every tick and
-/// message. Raft still gets every tick and message, in their order, so its timeouts are unchanged.
+/// message. Raft still gets every tick and message, in their order, so it counts the same timeouts.
 extension ReplicaHost {
     /// A follower of an idle node wakes at the first heartbeat's tick after this silence of its
     /// leader, in milliseconds. The idle pauses thus delay an election by at most two of them.

@@ -1,5 +1,6 @@
 import CaseModel
 import Foundation
+import GRDBSQLite
 import Primitives
 import RaftCore
 import ReplicaStore
@@ -44,6 +45,30 @@ import Testing
         let outcome = try fixture.store.checkpoint()
         #expect(outcome.isComplete && outcome.durableIndex == LogIndex(2_001))
         #expect(try size(fixture.location.path) > before)
+    }
+
+    @Test func aCheckpointEmptiesThePageCache() throws {
+        let fixture = try ShardFixture()
+        let made = try fixture.succeed(People.kim, newCase())
+        let note = String(repeating: "n", count: 10_000)
+        for _ in 0..<200 { fixture.log.add(command(People.boss, .note(note), on: made.id)) }
+        try fixture.applyPending()
+        func cachedBytes() throws -> Int32 {
+            try fixture.store.file.onWriter { db throws(StoreError) in
+                var (bytes, highest): (Int32, Int32) = (0, 0)
+                sqlite3_db_status(
+                    db.sqliteConnection,
+                    SQLITE_DBSTATUS_CACHE_USED,
+                    &bytes,
+                    &highest,
+                    0
+                )
+                return bytes
+            }
+        }
+        #expect(try cachedBytes() > 2_000_000)
+        _ = try fixture.store.checkpoint()
+        #expect(try cachedBytes() < 100_000)
     }
 
     @Test func openReaderDelaysCheckpointsButNotWrites() throws {
