@@ -10,6 +10,8 @@ struct FaultPerformer: Sendable {
     /// Ensures that only one disk is lost at a time, and that no cluster-wide outage happens during
     /// a node replacement.
     private let replacing = Turn()
+    /// Held until a rollback has been judged, which on a slow machine takes longer than planned.
+    private let rollingBack = Turn()
 
     /// The timeout for replacing a node. It is long because other faults can delay the replacement.
     static let replacementLimit = Duration.seconds(240)
@@ -31,8 +33,11 @@ struct FaultPerformer: Sendable {
     func perform(_ plan: FaultPlan) async {
         await withTaskGroup(of: Void.self) { group in
             for fault in plan.faults {
-                let wait = fault.startsAt - journal.faultTime
-                if wait > 0 { await cluster.pause(.milliseconds(wait)) }
+                repeat {
+                    let wait = fault.startsAt - journal.faultTime
+                    if wait > 0 { await cluster.pause(.milliseconds(wait)) }
+                    await rollingBack.alone {}
+                } while journal.faultTime < fault.startsAt && !Task.isCancelled
                 if Task.isCancelled { break }
                 // The inner task shields the fault from cancellation, so that it is always
                 // reverted. Otherwise the cluster could stay unreachable.
@@ -93,7 +98,9 @@ struct FaultPerformer: Sendable {
                 let slot = cluster.slots[fault.slots[0]]
                 try await slot.turn.alone {
                     try await noting(fault) {
-                        if fault.kind == .rollback { try await rollBack(slot, fault) }
+                        if fault.kind == .rollback {
+                            try await rollingBack.alone { try await rollBack(slot, fault) }
+                        }
                         try await wipe(slot, fault)
                     }
                 }
@@ -172,6 +179,8 @@ struct FaultPerformer: Sendable {
         try FileManager.default.moveItem(atPath: snapshot, toPath: data)
         await cluster.pause(Self.rollbackDowntime)
         try await cluster.judgeRollback(slot)
+        // The faults that have waited keep their distances, on which the plan's rules depend.
+        journal.postponePlan(to: fault.endsAt + FaultPlan.recovery)
     }
 
     /// Empties a node's disk, and starts the node with the same options. No admin takes part.

@@ -70,6 +70,7 @@ final class Journal: Sendable {
         var violations: [Violation] = []
         var encounters: [Encounter: Int] = [:]
         var faultsBegan: Int64?
+        var postponed = 0
         var faultsEnded: Int64?
     }
 
@@ -85,9 +86,17 @@ final class Journal: Sendable {
         return seconds * 1_000_000 + attoseconds / 1_000_000_000_000
     }
 
-    /// Milliseconds since fault injection began, or 0 if it has not begun.
+    /// The position in the plan: milliseconds since fault injection began, less those by which the
+    /// plan was postponed. It is 0 if injection has not begun.
     var faultTime: Int {
-        state.withLock { $0.faultsBegan }.map { Int((now - $0) / 1_000) } ?? 0
+        let (began, postponed) = state.withLock { ($0.faultsBegan, $0.postponed) }
+        return began.map { Int((now - $0) / 1_000) - postponed } ?? 0
+    }
+
+    /// Postpones the rest of the plan, if `faultTime` has passed `time`, so that it goes on there.
+    func postponePlan(to time: Int) {
+        let late = max(0, faultTime - time)
+        state.withLock { $0.postponed += late }
     }
 
     var faultsBegan: Int64? { state.withLock { $0.faultsBegan } }
