@@ -121,7 +121,16 @@ import Testing
         let node = try await RunningNode.start { $0.shardCount = 1 }
         let boss = try await node.add("sanna", .supervisor)
         let changes = 40
+        // A change is answered before the feed has it, and nothing wakes the streams below.
+        let watch = try node.watch(.init(), token: boss)
+        var reader = watch.messages.makeAsyncIterator()
+        _ = try await reader.next()
         for _ in 0..<changes { _ = try await node.create("a case", token: boss) }
+        var seen = 0
+        while seen < changes, let bytes = try await reader.next() {
+            if try !WatchEvent(decoding: bytes, from: .response).heartbeat { seen += 1 }
+        }
+        watch.cancel()
         let context = node.node.context
         for _ in 0..<10 {
             let sent = SentMessages()
