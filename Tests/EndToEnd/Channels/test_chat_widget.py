@@ -7,6 +7,7 @@ from playwright.sync_api import expect
 
 from cluster import until
 from shop import Sam, Shop, Visitor, check_accessibility, inner, jwt
+from stage import intercept
 
 PIXEL = base64.b64decode("iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==")
 
@@ -117,14 +118,14 @@ def test_no_line_is_lost_or_doubled_by_lost_responses_tabs_pages_or_a_restart(no
         route.fetch(url=request.url.replace("desk.test", "127.0.0.1"))
         route.abort()
 
-    ann.page.route(lambda url: url.endswith(("/begin", "/lines")), lose_first_response)
+    intercept(ann.frame, lambda url: url.endswith(("/begin", "/lines")), lose_first_response)
     ann.say(*(lines := ["The lamp is dark", "yes", "yes"]))
     ann.has(*lines)
     case = sam.case("The lamp is dark")
     ann.page.unroute_all(behavior="wait")
 
     # An unsent line and a draft outlive the page, and the chat opens by itself on the next one.
-    ann.page.route("**/lines", lambda route: route.abort())
+    intercept(ann.frame, "**/lines", lambda route: route.abort())
     ann.say("before the next page")
     ann.see("Sending…")
     ann.box.fill("A draft")
@@ -249,7 +250,7 @@ def test_attachments_typing_an_address_and_limits_work_without_storage(node, bro
     expect(bob.box).to_have_value("One chat too many")
 
     # A chat whose token has ended gives the text back, and does not begin another by itself.
-    ann.page.route("**/lines", lambda route: route.abort())
+    intercept(ann.frame, "**/lines", lambda route: route.abort())
     ann.say("Too late")
     ann.see("Sending…")
     node.ctl("widget", "remove", "shop")
@@ -334,7 +335,8 @@ def test_a_chat_follows_its_person_and_nobody_else(node, browser, shop, sam):
     expect(ann.lines).to_have_count(4)
 
     # Ben gets neither her lines, her unsent line, her draft nor her badge.
-    ann.context.route("**/lines", lambda route: route.abort())
+    for tab in ann, other_tab:
+        intercept(tab.frame, "**/lines", lambda route: route.abort())
     ann.say("Never sent")
     ann.box.fill("A draft")
     for tab in ann, other_tab:
@@ -348,7 +350,8 @@ def test_a_chat_follows_its_person_and_nobody_else(node, browser, shop, sam):
         return !frame.isConnected && !root.querySelector("b").textContent;
     }""", bens)
     expect(other_tab.button).to_have_text("")
-    ann.context.unroute_all(behavior="wait")
+    for tab in ann, other_tab:
+        tab.page.unroute_all(behavior="wait")
     for tab in ann, other_tab:
         tab.page.evaluate("CaseClusterChat.open()")
         tab.settle().has()

@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 
 from cluster import until
 from mailsystem import text
-from stage import Screen
+from stage import Screen, intercept
 
 # Keeps the browser's store of drafts busy, as a slow disk does. `releaseDrafts` returns when a form has got its draft.
 HOLD_DRAFTS = """async () => {
@@ -71,7 +71,7 @@ def test_selected_cases_are_answered_once_and_the_others_are_named(node, browser
             return route.continue_()
         lost.append(route.fetch(headers=route.request.headers | {"Sec-Fetch-Site": "same-origin"}).status)
         route.abort()
-    page.route("**/bulk/reply", lose_the_first)
+    intercept(page, "**/bulk/reply", lose_the_first)
     pane.get_by_role("button", name="Send to 3 customers").click()
     eva.see("2 of 4 done", "#bulk-pane")
     assert lost == [200]

@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 
 from cluster import until
 from mailsystem import text
-from stage import Screen
+from stage import Screen, intercept
 
 
 def look(pictures, screen, name):
@@ -77,7 +77,7 @@ def test_a_customer_follows_links_from_emails_and_loses_no_text(node, browser, o
     assert "ccl_" not in page.url and node.ctl("case", "show", case, token=sam)[0]["status"] == "resolved"
     page.locator("textarea").fill("Still down")
     # A brief outage, as when the cluster has no leader.
-    page.route("**/reject-solution", lambda route: route.fulfill(status=503), times=1)
+    intercept(page, "**/reject-solution", lambda route: route.fulfill(status=503), times=1)
     page.locator("button.primary").click()
     kim.see("Still down", "#log")
     kim.settle()

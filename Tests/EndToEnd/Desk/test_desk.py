@@ -14,7 +14,7 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
 from cluster import BIN, DESK, SEED, Refused, until
-from stage import Screen, settle
+from stage import Screen, intercept, settle
 
 PAGE_BYTES_MAX = 100_000
 PAGE_REQUESTS_MAX = 10
@@ -266,7 +266,7 @@ def test_the_keyboard_alone_resolves_a_case(node, browser, samples):
     nils.see("Open", "#moves")
     # The event stream shows the note before the POST response arrives. Text typed in between must be kept.
     held = []
-    nils.page.route("**/reply", lambda route: held.append((route, route.fetch())), times=1)
+    intercept(nils.page, "**/reply", lambda route: held.append((route, route.fetch())), times=1)
     keys.press("n")
     keys.type("It is mended.")
     keys.press("Control+Enter")

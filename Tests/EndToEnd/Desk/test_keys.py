@@ -4,6 +4,7 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
 from cluster import until
+from stage import intercept
 
 
 def test_every_command_is_found_and_no_key_goes_astray(floor, pictures):
@@ -16,7 +17,7 @@ def test_every_command_is_found_and_no_key_goes_astray(floor, pictures):
     def holding(pattern):
         """Holds the responses to these requests back. Returns the function that lets them pass."""
         held = []
-        page.route(pattern, lambda route: held.append(route))
+        intercept(page, pattern, lambda route: held.append(route))
 
         def release():
             # Playwright hands requests over only during a call to the browser.

@@ -2,6 +2,8 @@
 
 from playwright.sync_api import expect
 
+from stage import intercept
+
 
 def test_a_filtered_list_becomes_a_live_view(floor, pictures):
     eva, node, page = floor.eva, floor.node, floor.eva.page
@@ -46,6 +48,6 @@ def test_a_filtered_list_becomes_a_live_view(floor, pictures):
     page.goto(f"{node.address}/desk/unassigned")
     eva.see("waiting", f"#case-{case} .due")
     eva.settle()
-    page.route("**/desk/**", lambda route: route.abort())
+    intercept(page, "**/desk/**", lambda route: route.abort())
     page.clock.fast_forward("03:30:00")
     eva.see("waiting 3 h", f"#case-{case} .due")

@@ -38,6 +38,17 @@ def settle_after_loads(page):
         setattr(page, name, functools.partial(load, getattr(page, name)))
 
 
+def intercept(frame, pattern, handler, **options):
+    """Routes the requests of a page or frame that has already loaded.
+
+    Playwright's `route` returns before Chromium has told the document, so the request that the next key makes can slip past it.
+    """
+    root = frame.locator("html")
+    root.page.route(pattern, handler, **options)
+    root.page.route("**/intercepted", lambda route: route.fulfill(status=204), times=1)
+    until("the browser intercepts requests", lambda: root.evaluate("() => fetch('/intercepted').then(answer => answer.status === 204)"))
+
+
 PASTE = """([html, text, picture]) => {
   const clipboardData = new DataTransfer();
   for (const [type, data] of [["text/html", html], ["text/plain", text]]) if (data) clipboardData.setData(type, data);
